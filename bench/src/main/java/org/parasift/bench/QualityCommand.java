@@ -40,7 +40,7 @@ final class QualityCommand extends ScoreCommand {
 
     @Option(
             names = "--ablation",
-            description = "Also train without each part of the recipe; takes several times as long.")
+            description = "Add the first-stage variants of bench costs to this report; takes several times as long.")
     private boolean ablation;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed. Default: ${DEFAULT-VALUE}.")

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -22,6 +23,10 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.bench.quality.CostBenefitRun;
+import org.parasift.bench.quality.ScrapedText;
+import org.parasift.bench.report.ScoreReport;
+import org.parasift.bench.report.Table;
 import picocli.CommandLine;
 
 /** The command on a small folder of made-up data. */
@@ -108,6 +113,52 @@ class QualityCommandTest {
         assertThat(err.toString()).as("another seed does not reuse the models").contains("fold 1 of 2");
     }
 
+    @Test
+    @Tag("slow")
+    void theAblationOptionGivesTheFirstStageRowsOfCosts(@TempDir Path folder) throws IOException {
+        XGBoostAssumption.assumeXGBoost();
+        Path data = data(folder.resolve("data"));
+        assertThat(quality(data, folder, "--ablation"))
+                .describedAs(err.toString())
+                .isZero();
+        String page = Files.readString(folder.resolve("quality.md"));
+        assertThat(folder.resolve("quality.json")).content().contains("Ablation");
+        assertThat(folder.resolve("quality.html")).content().contains("Ablation");
+        assertThat(page)
+                .contains("| Recipe | articles-dev: average precision | articles-other: average precision |")
+                .contains("| B: unrelated prose | B: geopolitical prose | B: teaser tails | B: repeated titles |")
+                .contains("| B: true title dropped |");
+        List<String> rows = firstStageRows(page);
+        assertThat(rows)
+                .map(row -> row.split(" \\| ", -1)[1].replace("site spam alone without ", ""))
+                .containsExactlyInAnyOrder(
+                        "all parts",
+                        "site spam alone",
+                        "shape",
+                        "position",
+                        "runs",
+                        "repetition",
+                        "cues",
+                        "text-scores",
+                        "cohesion, meaning, passages",
+                        "splices",
+                        "pages",
+                        "other labels than articles-dev");
+
+        ScoreReport costs = new CostBenefitRun(data, addCostFiles(data), true, Optional.empty()).run(message -> {});
+        assertThat(costs.tables()).extracting(Table::title).contains("Without a feature family");
+        assertThat(costs.tables())
+                .filteredOn(table -> table.title().equals("Ablation"))
+                .flatMap(table -> firstStageRows(table.markdown()))
+                .isEqualTo(rows.subList(0, 2));
+    }
+
+    private static List<String> firstStageRows(String markdown) {
+        return markdown.lines()
+                .filter(line -> line.startsWith("| First stage only |"))
+                .toList();
+    }
+
     private int quality(Path data, Path report, String... more) {
         return run(Stream.concat(
                         Stream.of("quality", "--data", data.toString(), "--quick", "--out", report.toString()),
@@ -157,6 +208,21 @@ class QualityCommandTest {
         }
         Files.writeString(folder.resolve("more.csv"), more.toString());
         return folder;
+    }
+
+    /** Adds the files that only {@code costs} reads, and returns its label folder. */
+    private static Path addCostFiles(Path data) throws IOException {
+        Path labels = data.resolve("labels");
+        Files.createDirectories(labels.resolve("languages"));
+        Files.copy(data.resolve("more.csv"), labels.resolve("more.csv"));
+        Files.createDirectories(data.resolve("languages"));
+        Files.writeString(
+                data.resolve(ScrapedText.ARTICLES),
+                "{\"id\": \"a\", \"site\": \"a.example\", \"language\": \"es\", \"text\": \"Hola\"}");
+        String scraped = "article,paragraph,label,kind,sure\na,0,on-topic,,yes\n";
+        Files.writeString(data.resolve(ScrapedText.DEVELOPMENT_LABELS), scraped);
+        Files.writeString(labels.resolve("languages/test.csv"), scraped);
+        return labels;
     }
 
     private String labelled(String name, int articles, int sites) {

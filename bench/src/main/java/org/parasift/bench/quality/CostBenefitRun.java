@@ -5,11 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.parasift.bench.quality.CostTables.Row;
+import org.parasift.bench.quality.Ablation.Row;
+import org.parasift.bench.quality.Ablation.Variant;
 import org.parasift.bench.report.ScoreReport;
+import org.parasift.bench.report.Table;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -26,7 +27,7 @@ import org.parasift.train.news.NewsDataReader;
 import org.parasift.train.news.NewsFolds;
 
 /**
- * Measures the cost and the benefit of each part of the built-in paragraph model, by retraining both stages without it.
+ * Measures the cost and the benefit of each part of the built-in paragraph model, by retraining without it.
  *
  * @param folder the data folder
  * @param labelFolder the folder with the label files
@@ -47,33 +48,47 @@ public record CostBenefitRun(Path folder, Path labelFolder, boolean quick, Optio
         LabelFiles labels = LabelFiles.in(labelFolder);
         NewsData data = NewsDataReader.read(folder, labels);
         NewsFolds sites = NewsFolds.bySite(data, FOLDS, SEED);
-        VariantScorer scorer = new VariantScorer(
-                sites,
-                HeldOutSets.read(folder, data),
-                LabelledSets.read(folder, labels, data.labelled()),
-                QualityRun.quotations(new ScrapedText(folder, labelFolder.resolve("languages/test.csv")).test()),
-                SEED);
-        Settings reference = sized(ModelVariant.reference());
-        VariantTrainer trainer = BuiltInTraining.variants(sites, reference, StageCache.in(cache, progress));
+        LabelledSets sets = LabelledSets.read(folder, labels, data.labelled());
+        List<String> foreign =
+                QualityRun.quotations(new ScrapedText(folder, labelFolder.resolve("languages/test.csv")).test());
+        VariantScorer scorer = new VariantScorer(sites, HeldOutSets.read(folder, data), sets, foreign, SEED);
+        Ablation ablation = new Ablation(sites, scorer, StageCache.in(cache, progress), FOLDS, progress);
 
-        List<Row> rows = new ArrayList<>();
-        for (Map.Entry<String, List<ModelVariant>> kind :
-                ModelVariant.byKind(reference, sized(Settings.defaults())).entrySet()) {
-            for (ModelVariant variant : quick ? kind.getValue().subList(0, 2) : kind.getValue()) {
-                progress.accept(kind.getKey() + ": " + variant.name());
-                List<Model> models = trainer.models(variant.settings()).stream()
-                        .map(model -> finished(model, variant.settings()))
-                        .toList();
-                rows.add(new Row(kind.getKey(), variant.name(), models.get(0), scorer.score(models)));
-            }
-        }
+        List<Row> timed = ablation.measure(bothStages(sites, ablation.cache()));
+        // A first stage on its own cannot take the other parts of the built-in model, so it is not timed.
+        List<Row> rows = new ArrayList<>(timed);
+        rows.addAll(ablation.measure(selected(ablation.firstStage(RecipeVariants.of(SEED, quick), sets, SEED))));
         progress.accept("timing");
-        CostTables tables = new CostTables(rows, data, folder.resolve(PAGES), quick);
+        CostTables costs = new CostTables(timed, data, folder.resolve(PAGES), quick);
+        List<Table> tables = new ArrayList<>(costs.all());
+        tables.add(Ablation.table(rows));
         long paragraphs = data.labelled().stream().filter(Example::counts).count();
         String input = String.format(
                 Locale.ROOT, "%,d model-labelled paragraphs; %d folds by site, seed %d", paragraphs, FOLDS, SEED);
-        return new ScoreReport("costs", "Cost and benefit of the model's parts", tables.all(), data.hashes(), input)
-                .withFinding(tables.finding());
+        return new ScoreReport("costs", "Cost and benefit of the model's parts", tables, data.hashes(), input)
+                .withFinding(costs.finding());
+    }
+
+    private List<Variant> bothStages(NewsFolds sites, StageCache stages) {
+        Settings reference = sized(ModelVariant.reference());
+        VariantTrainer trainer = BuiltInTraining.variants(sites, reference, stages);
+        List<Variant> variants = new ArrayList<>();
+        ModelVariant.byKind(reference, sized(Settings.defaults())).forEach((kind, ofKind) -> {
+            for (ModelVariant variant : selected(ofKind)) {
+                variants.add(new Variant(kind, variant.name(), () -> models(trainer, variant.settings())));
+            }
+        });
+        return variants;
+    }
+
+    private <T> List<T> selected(List<T> variants) {
+        return quick ? variants.subList(0, 2) : variants;
+    }
+
+    private static List<Model> models(VariantTrainer trainer, Settings settings) throws IOException {
+        return trainer.models(settings).stream()
+                .map(model -> finished(model, settings))
+                .toList();
     }
 
     private Settings sized(Settings settings) {

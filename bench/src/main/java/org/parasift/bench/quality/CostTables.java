@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.parasift.bench.quality.Ablation.Row;
 import org.parasift.bench.quality.VariantScorer.Accuracy;
 import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
@@ -33,17 +34,7 @@ final class CostTables {
     private final int rounds;
     private final double[] seconds;
 
-    /** A variant, with its model for the first fold. The first row is the reference, and the second is the built-in model. */
-    record Row(String kind, String name, Model model, Accuracy accuracy) {
-        /** Returns the model with the other parts of the built-in model, as a user would run it. */
-        Model complete() {
-            Model builtIn = ParagraphClassifier.builtIn().model();
-            return model.withDropThreshold(accuracy.threshold())
-                    .withSegmentModel(builtIn.segmentModel().orElseThrow())
-                    .withTopicModel(builtIn.topicModel().orElseThrow());
-        }
-    }
-
+    /** The first row is the reference, and the second is the built-in model. */
     CostTables(List<Row> rows, NewsData data, Path pageFile, boolean quick) throws IOException {
         this.rows = rows;
         this.articles = sample(data.raw(), ARTICLES).stream()
@@ -55,7 +46,7 @@ final class CostTables {
                 PAGES);
         this.rounds = quick ? 1 : ROUNDS;
         this.seconds =
-                timeArticles(rows.stream().map(row -> cleaner(row.complete())).toList());
+                timeArticles(rows.stream().map(row -> cleaner(complete(row))).toList());
     }
 
     private static <T> List<T> sample(List<T> all, int size) {
@@ -63,6 +54,15 @@ final class CostTables {
         return IntStream.range(0, count)
                 .mapToObj(i -> all.get(i * all.size() / count))
                 .toList();
+    }
+
+    /** Returns a variant's model with the other parts of the built-in model, as a user would run it. */
+    private static Model complete(Row row) {
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        return row.model()
+                .withDropThreshold(row.accuracy().threshold())
+                .withSegmentModel(builtIn.segmentModel().orElseThrow())
+                .withTopicModel(builtIn.topicModel().orElseThrow());
     }
 
     private static ArticleCleaner cleaner(Model model) {
@@ -80,14 +80,15 @@ final class CostTables {
         return String.format(
                 Locale.ROOT,
                 "Average precision is %.3f with the built-in settings, and %.3f with every optional part.",
-                rows.get(1).accuracy.articles().averagePrecision(),
-                rows.get(0).accuracy.articles().averagePrecision());
+                rows.get(1).accuracy().articles().averagePrecision(),
+                rows.get(0).accuracy().articles().averagePrecision());
     }
 
     List<Table> all() {
         Map<String, List<List<Object>>> byKind = new LinkedHashMap<>();
         for (int i = 0; i < rows.size(); i++) {
-            byKind.computeIfAbsent(rows.get(i).kind, kind -> new ArrayList<>()).add(cells(i));
+            byKind.computeIfAbsent(rows.get(i).kind(), kind -> new ArrayList<>())
+                    .add(cells(i));
         }
         String head = "Variant | Time | Average precision | Spam removed | Pages: spam F1 | Unrelated prose removed"
                 + " | Repeated titles removed | Synthetic: spam removed | Synthetic: story kept";
@@ -112,9 +113,9 @@ final class CostTables {
     }
 
     private List<Object> cells(int row) {
-        Accuracy accuracy = rows.get(row).accuracy;
+        Accuracy accuracy = rows.get(row).accuracy();
         return List.of(
-                rows.get(row).name,
+                rows.get(row).name(),
                 relative(seconds, row),
                 TableValue.formatted("%.4f", accuracy.articles().averagePrecision()),
                 percent(accuracy.articles().label(NewsData.SPAM).recall()),

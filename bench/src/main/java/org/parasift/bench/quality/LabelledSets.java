@@ -12,6 +12,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.LabelTable;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.LabelFiles;
 
 /**
@@ -59,6 +60,14 @@ public record LabelledSets(Map<String, String> of, List<String> names) {
 
     boolean has(String set, Example row) {
         return set.equals(of.get(row.article().id()));
+    }
+
+    /** Groups predictions by label file. */
+    Map<String, List<Prediction>> bySet(List<Prediction> all) {
+        Map<String, List<Prediction>> bySet = new LinkedHashMap<>();
+        names.forEach(set -> bySet.put(
+                set, all.stream().filter(row -> has(set, row.example())).toList()));
+        return bySet;
     }
 
     List<Example> rows(String set, List<Example> all) {

@@ -19,6 +19,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.news.BuiltInTraining;
 import org.parasift.train.news.CrossValidation;
 import org.parasift.train.news.HeldOutSets;
@@ -66,7 +67,7 @@ public record QualityRun(
      * Trains and scores the models.
      *
      * @param recipe the training settings
-     * @param ablation whether to also train without each part of the recipe
+     * @param ablation whether to add the first-stage variants of the {@link CostBenefitRun}
      * @param progress receives a message before each step
      */
     public ScoreReport run(RecipeVariants recipe, boolean ablation, Consumer<String> progress) throws IOException {
@@ -79,7 +80,8 @@ public record QualityRun(
         ValidationResults results = ValidationResults.of(bySite, sets, seed);
         NewsDecisions decisions = results.decisions();
         UnseenData unseen = new UnseenData(ParagraphClassifier.of(decisions.applyTo(models.get(folds))), seed);
-        Map<String, List<Prediction>> main = HeldOutSets.read(folder, all).predict(bySite, decisions);
+        HeldOutSets heldOut = HeldOutSets.read(folder, all);
+        Map<String, List<Prediction>> main = heldOut.predict(bySite, decisions);
 
         List<Table> tables = new ArrayList<>();
         tables.add(DetailTables.metrics(
@@ -106,11 +108,9 @@ public record QualityRun(
             tables.add(unseen.pages(CorpusReader.readCsv(pages, CsvColumns.USUAL), known(all)));
         }
         if (ablation) {
-            CrossValidation first = CrossValidation.of(
-                    sites,
-                    bySite.models().stream().map(QualityRun::withoutSecondTrees).toList());
-            ValidationResults alone = ValidationResults.of(first, sets, seed);
-            tables.add(Ablation.table(alone, recipe.others(sets), threads, progress));
+            VariantScorer scorer = new VariantScorer(sites, heldOut, sets, foreign, seed);
+            Ablation variants = new Ablation(sites, scorer, StageCache.in(kept, progress), threads, progress);
+            tables.add(Ablation.table(variants.measure(variants.firstStage(recipe, sets, seed))));
         }
         tables.add(DetailTables.worst(results));
         SpamScores older = SpamScores.of(main.values().iterator().next(), seed);
@@ -129,12 +129,6 @@ public record QualityRun(
                 .toList();
     }
 
-    private static Model withoutSecondTrees(Model model) {
-        Model first = Model.trees(
-                model.recipe(), model.labels(), model.link(), model.trees().orElseThrow(), model.knowledge());
-        return model.smoothing().map(first::with).orElse(first);
-    }
-
     /** Sketches the articles and pages that trained the final model. */
     private static Sketches known(NewsData data) {
         return Sketches.of(Stream.concat(data.labelled().stream(), data.pages().stream())
@@ -150,8 +144,8 @@ public record QualityRun(
                         + " by generators that are not used in training. Dropping a true title is an error.");
         for (TestSplices generator : TestSplices.values()) {
             results.spliced(generator)
-                    .forEach((kind, predictions) ->
-                            rows.add(List.of(generator.title, kind, predictions.size(), results.dropped(predictions))));
+                    .forEach((kind, predictions) -> rows.add(
+                            List.of(generator.title, kind, predictions.size(), SpamScores.dropped(predictions, seed))));
             text.append(" " + generator.title + ": " + generator.description + ".");
         }
         return new Table("Spliced articles", text.toString(), "Generator | Kind | Rows | Dropped", rows);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Baselines;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
@@ -25,6 +26,15 @@ record SpamScores(Scores scores) {
             scores.put(rule.title(), of(predictions.getOrDefault(rule.title(), List.of()), seed));
         }
         return scores;
+    }
+
+    /** Estimates the fraction of rows that are dropped, with an interval by article. */
+    static Estimate dropped(List<Prediction> predictions, long seed) {
+        List<Prediction> asSpam = predictions.stream()
+                .map(row -> new Prediction(
+                        row.example().labelled(NewsData.SPAM, "", Sure.YES), row.label(), row.probabilities()))
+                .toList();
+        return of(asSpam, seed).accuracy();
     }
 
     long rows() {

@@ -1,13 +1,16 @@
 package org.parasift.bench.quality;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.NewsData;
 import org.parasift.train.news.SplicingArticle;
 import org.parasift.train.news.SplicingPool;
@@ -72,6 +75,18 @@ enum TestSplices {
     TestSplices(String title, String description) {
         this.title = title;
         this.description = description;
+    }
+
+    /** Groups the predictions for inserted rows by kind, with the true title after the kinds of spam. */
+    static Map<String, List<Prediction>> byKind(List<Prediction> predictions) {
+        Map<String, List<Prediction>> byKind = new LinkedHashMap<>();
+        KINDS.forEach(kind -> byKind.put(kind, new ArrayList<>()));
+        byKind.put(TITLE, new ArrayList<>());
+        for (Prediction row : predictions) {
+            byKind.computeIfAbsent(row.example().kind(), kind -> new ArrayList<>())
+                    .add(row);
+        }
+        return byKind;
     }
 
     /** The rows of all articles that it makes of a fold's pools, host by host; those that do not count among them. */

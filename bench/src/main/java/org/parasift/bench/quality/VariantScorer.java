@@ -1,9 +1,12 @@
 package org.parasift.bench.quality;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
@@ -20,6 +23,8 @@ final class VariantScorer {
     static final double ON_TOPIC_RECALL = 0.995;
 
     private final List<Fold> folds = new ArrayList<>();
+    private final LabelledSets sets;
+    private final long seed;
 
     /** The certain rows that a fold holds out. */
     private record Fold(
@@ -27,7 +32,8 @@ final class VariantScorer {
             List<Example> pages,
             List<Example> unrelated,
             List<Example> repeated,
-            List<Example> unusual) {}
+            List<Example> unusual,
+            List<Example> layered) {}
 
     /**
      * The accuracy of one variant.
@@ -38,12 +44,21 @@ final class VariantScorer {
      * @param unrelated the fraction of inserted paragraphs from other articles that are removed
      * @param repeated the fraction of inserted copies of the title that are removed
      * @param unusual the metrics of synthetic articles with unusual story text and scraping defects
+     * @param details the results for each label file and kind of inserted text, by column title
      */
     record Accuracy(
-            double threshold, Scores articles, Scores pages, double unrelated, double repeated, Scores unusual) {}
+            double threshold,
+            Scores articles,
+            Scores pages,
+            double unrelated,
+            double repeated,
+            Scores unusual,
+            Map<String, Estimate> details) {}
 
     /** Collects the rows; {@code foreign} has paragraphs in other languages, which are quoted in synthetic articles. */
     VariantScorer(NewsFolds sites, HeldOutSets heldOut, LabelledSets sets, List<String> foreign, long seed) {
+        this.sets = sets;
+        this.seed = seed;
         List<Example> pages = heldOut.sets().entrySet().stream()
                 .filter(set -> set.getKey().startsWith("pages"))
                 .flatMap(set -> set.getValue().stream())
@@ -63,7 +78,10 @@ final class VariantScorer {
                             .toList(),
                     ofKinds(spliced, TestSplices.PROSE),
                     ofKinds(spliced, List.of(TestSplices.REPEATED)),
-                    HeldOutSets.unusual(sites, fold, foreign, seed)));
+                    HeldOutSets.unusual(sites, fold, foreign, seed),
+                    TestSplices.LAYERED.make(pools, seed).stream()
+                            .filter(Example::counts)
+                            .toList()));
         }
     }
 
@@ -89,13 +107,30 @@ final class VariantScorer {
                 scores(tuned, fold -> folds.get(fold).pages),
                 scores(tuned, fold -> folds.get(fold).unrelated).accuracy(),
                 scores(tuned, fold -> folds.get(fold).repeated).accuracy(),
-                scores(tuned, fold -> folds.get(fold).unusual));
+                scores(tuned, fold -> folds.get(fold).unusual),
+                details(tuned, decided));
+    }
+
+    private Map<String, Estimate> details(List<Model> models, List<Prediction> articles) {
+        Map<String, Estimate> details = new LinkedHashMap<>();
+        sets.bySet(articles)
+                .forEach((set, rows) -> details.put(
+                        set + ": average precision", SpamScores.of(rows, seed).averagePrecision()));
+        Map<String, List<Prediction>> inserted = TestSplices.byKind(decisions(models, fold -> folds.get(fold).layered));
+        inserted.forEach((kind, rows) -> {
+            String title = kind.equals(TestSplices.TITLE) ? kind + " dropped" : kind;
+            details.put(TestSplices.LAYERED.title + ": " + title, SpamScores.dropped(rows, seed));
+        });
+        return details;
     }
 
     private Scores scores(List<Model> models, IntFunction<List<Example>> rows) {
-        List<Prediction> decisions = ofAllFolds(fold ->
+        return Scores.of(NewsData.LABELS, decisions(models, rows), 0, Intervals.NONE);
+    }
+
+    private List<Prediction> decisions(List<Model> models, IntFunction<List<Example>> rows) {
+        return ofAllFolds(fold ->
                 Evaluation.decisions(ParagraphClassifier.of(models.get(fold)), NewsData.LABELS, rows.apply(fold)));
-        return Scores.of(NewsData.LABELS, decisions, 0, Intervals.NONE);
     }
 
     private List<Prediction> ofAllFolds(IntFunction<List<Prediction>> predictions) {
