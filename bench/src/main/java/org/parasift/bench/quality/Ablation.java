@@ -1,15 +1,18 @@
 package org.parasift.bench.quality;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.parasift.bench.quality.VariantScorer.Accuracy;
 import org.parasift.bench.report.Table;
 import org.parasift.classify.Model;
+import org.parasift.train.corpus.Hashes;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.news.BuiltInTraining;
@@ -38,8 +41,17 @@ record Ablation(NewsFolds sites, VariantScorer scorer, StageCache cache, int thr
         String inputs = BuiltInTraining.fingerprint(sites, recipe.settings(), seed);
         List<Variant> variants = new ArrayList<>();
         trainers.forEach((name, trainer) -> variants.add(new Variant(
-                "First stage only", name, () -> foldModels(trainer, Map.of("name", name, "inputs", inputs)))));
+                "First stage only",
+                name,
+                () -> foldModels(trainer, Map.of("name", name, "inputs", inputs, "variants", definitions())))));
         return variants;
+    }
+
+    /** Hashes the class that defines the variants, because the cache's own key does not cover the benchmarks. */
+    private static String definitions() throws IOException {
+        try (InputStream code = RecipeVariants.class.getResourceAsStream("RecipeVariants.class")) {
+            return Hashes.sha256(Objects.requireNonNull(code).readAllBytes());
+        }
     }
 
     private List<Model> foldModels(Function<NewsData, Model> trainer, Map<String, String> key) throws IOException {
@@ -69,7 +81,7 @@ record Ablation(NewsFolds sites, VariantScorer scorer, StageCache cache, int thr
         }
         return new Table(
                 "Ablation",
-                "Each variant is trained once. The columns marked B show how much of each kind of inserted text is dropped."
+                "Each variant is trained once. The columns that start with B show how much of each kind of inserted text is dropped."
                         + " Intervals are 95% intervals by article and exclude the variance of training.",
                 "Group | Recipe | "
                         + String.join(" | ", rows.get(0).accuracy.details().keySet()),

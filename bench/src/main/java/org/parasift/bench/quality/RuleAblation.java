@@ -3,6 +3,7 @@ package org.parasift.bench.quality;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.bench.report.Table;
@@ -18,6 +19,10 @@ import org.parasift.train.news.NewsFolds;
 
 /** Measures each hand-set rule for text by cleaning held-out articles with and without it. */
 final class RuleAblation {
+    /** The fold models have no trained language identifier, so only the cost report measures these rules. */
+    private static final Set<FixedRule> NEED_LANGUAGE_IDENTIFIER =
+            Set.of(FixedRule.REPEATED_PARAGRAPH, FixedRule.ENGLISH_PARAGRAPH);
+
     private RuleAblation() {}
 
     /** Returns the table; {@code foreign} has paragraphs in other languages, which are quoted in synthetic articles. */
@@ -36,7 +41,7 @@ final class RuleAblation {
         List<List<Object>> rows = new ArrayList<>();
         rows.add(row("none", models.stream(), real, synthetic));
         for (FixedRule rule : FixedRule.values()) {
-            if (!rule.isForMarkup()) {
+            if (!rule.isForMarkup() && !NEED_LANGUAGE_IDENTIFIER.contains(rule)) {
                 rows.add(row(name(rule), models.stream().map(model -> model.without(rule)), real, synthetic));
             }
         }
