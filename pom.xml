@@ -707,7 +707,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds the tests tagged slow and the SBOMs. Some tests measure allocation, which requires the optimizing JIT compiler. -->
+    <!-- Adds the tests tagged slow and the SBOMs. -->
     <profile>
       <id>slow</id>
       <properties>
