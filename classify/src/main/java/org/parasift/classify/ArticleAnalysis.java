@@ -14,7 +14,7 @@ import org.parasift.classify.internal.unit.UnitPrediction;
 import org.parasift.text.Paragraph;
 
 /**
- * Everything that cleaning needs to know about an article, except the reasons for its predictions. Immutable, so it
+ * Holds everything that cleaning needs to know about an article, except the reasons for its predictions. Immutable, so it
  * outlives the reusable table that it was read from.
  *
  * @param paragraphs the predictions for the paragraphs
@@ -46,10 +46,10 @@ record ArticleAnalysis(
             List<Verdict> verdicts = new ArrayList<>(spans.size());
             Map<Integer, Template> templates = new HashMap<>();
             for (ScoredSegment span : spans) {
-                if (span.row().prediction.scores().scorer() instanceof TemplateScorer scorer) {
+                if (span.unit().prediction.scores().scorer() instanceof TemplateScorer scorer) {
                     templates.put(verdicts.size(), scorer.template());
                 }
-                verdicts.add(verdict(span.row(), span.span()));
+                verdicts.add(verdict(span.unit(), span.span()));
             }
             return new Spans(verdicts, templates);
         }
@@ -76,8 +76,8 @@ record ArticleAnalysis(
     static Set<Integer> continuations(List<ScoredSegment> segments) {
         Set<Integer> continuations = new HashSet<>();
         for (int i = 1; i < segments.size(); i++) {
-            Unit unit = segments.get(i).row();
-            if (unit == segments.get(i - 1).row() && !unit.isTable) {
+            Unit unit = segments.get(i).unit();
+            if (unit == segments.get(i - 1).unit() && !unit.isTable) {
                 continuations.add(i);
             }
         }

@@ -7,8 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The switches of a model that are not trained. A model file stores them among the entries of its manifest, and only
- * this class knows their keys.
+ * Holds the switches of a model that are not trained. A model file stores them among the entries of its manifest.
  *
  * @param usesMarkup whether a built-in markup model classifies web pages
  * @param markupRelease the release that introduced this markup model; empty for that of release 0.3.0

@@ -320,7 +320,7 @@ public final class ParagraphClassifier {
      */
     public List<Verdict> classifySegments(Article article) {
         return analyzers.use(analyzer -> segments(analyzer, article).stream()
-                .map(segment -> verdict(segment.row(), segment.span()))
+                .map(segment -> verdict(segment.unit(), segment.span()))
                 .toList());
     }
 
@@ -332,7 +332,7 @@ public final class ParagraphClassifier {
      */
     public List<Explanation> explainSegments(Article article) {
         return analyzers.use(analyzer -> segments(analyzer, article).stream()
-                .map(segment -> segment.row().prediction.explain(verdict(segment.row(), segment.span())))
+                .map(segment -> segment.unit().prediction.explain(verdict(segment.unit(), segment.span())))
                 .toList());
     }
 
@@ -432,6 +432,9 @@ public final class ParagraphClassifier {
 
     /** Describes in one request why paragraphs and segments are dropped. The article is analyzed only if that is needed. */
     List<String> removalReasons(Article article, List<Dropped> dropped) {
+        if (dropped.isEmpty()) {
+            return List.of();
+        }
         return analyzers.use(analyzer -> dropped.stream()
                 .map(one ->
                         RemovalReasons.of(one.verdict.basis()).orElseGet(() -> reasonInScores(analyzer, article, one)))
@@ -440,7 +443,7 @@ public final class ParagraphClassifier {
 
     private String reasonInScores(Analyzer analyzer, Article article, Dropped dropped) {
         Unit unit = dropped.segment.isPresent()
-                ? segments(analyzer, article).get(dropped.segment.getAsInt()).row()
+                ? segments(analyzer, article).get(dropped.segment.getAsInt()).unit()
                 : table(analyzer, article).ofLine(dropped.verdict.paragraph().index());
         return RemovalReasons.of(
                 dropped.verdict, unit.prediction, model.policy().dropLabel());

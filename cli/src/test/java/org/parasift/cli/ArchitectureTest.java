@@ -128,7 +128,6 @@ class ArchitectureTest {
             .should()
             .callMethodWhere(target(owner(assignableTo(Pass.class))).and(target(nameMatching("run"))));
 
-    /** The code that runs a model therefore has no branches for earlier releases. */
     @ArchTest
     static final ArchRule onlyClassesThatAssembleAModelUseLegacyCode = noClasses()
             .that()

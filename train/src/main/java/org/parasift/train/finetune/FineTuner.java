@@ -166,8 +166,8 @@ public final class FineTuner {
         TopicFit topic = TopicFit.of(base, topics);
         Model model = topic.model();
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        // Only the entries that affect predictions carry over.
-        manifest.keySet().retainAll(List.of("subject", "markup", "markup.release", MOVED_THRESHOLD));
+        // Only this entry and the model's options carry over.
+        manifest.keySet().retainAll(List.of("subject"));
         manifest.put(TOPIC, topic.description());
         manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
         if (!paragraphs.isEmpty()) {

@@ -7,7 +7,7 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
 
-/** The built-in markup model of release 0.3.0. The text models of that release refer to it instead of containing it. */
+/** Reads the built-in markup model of release 0.3.0. The text models of that release refer to it instead of containing it. */
 public final class LegacyMarkup {
     private static final String RESOURCE = "markup-0.3.0.psm";
 

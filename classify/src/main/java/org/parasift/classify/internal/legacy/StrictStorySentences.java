@@ -7,7 +7,7 @@ import org.parasift.classify.internal.columns.VoiceColumns;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.LineForm;
 
-/** The stricter test for story sentences that models without {@link VoiceColumns} were calibrated with. */
+/** Applies the stricter test for story sentences that models without {@link VoiceColumns} were calibrated with. */
 public final class StrictStorySentences implements StorySentenceRule {
     /** Returns whether the trees of a model require this rule. */
     public static boolean areRequiredBy(TreeScorer trees) {

@@ -35,7 +35,7 @@ public final class RemovalReasons {
         };
     }
 
-    /** Returns the reason that the scores of a dropped segment give. */
+    /** Returns the reason that the scores of a dropped unit give. */
     public static String of(Verdict verdict, UnitPrediction prediction, String dropLabel) {
         if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
             return scorer.template().reason();

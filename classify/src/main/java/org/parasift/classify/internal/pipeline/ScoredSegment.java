@@ -12,7 +12,7 @@ import org.parasift.text.Paragraph;
  *
  * @param span the offsets of the segment, with the index and block of its line
  */
-public record ScoredSegment(Paragraph span, Unit row) {
+public record ScoredSegment(Paragraph span, Unit unit) {
     /** Returns one segment per line. */
     public static List<ScoredSegment> wholeLines(Article article, UnitTable lines) {
         List<ScoredSegment> segments = new ArrayList<>(lines.lines());
@@ -23,7 +23,7 @@ public record ScoredSegment(Paragraph span, Unit row) {
     }
 
     /** Returns a segment of a line. */
-    static ScoredSegment of(Paragraph line, int start, int end, Unit row) {
-        return new ScoredSegment(new Paragraph(line.index(), line.block(), start, end), row);
+    static ScoredSegment of(Paragraph line, int start, int end, Unit unit) {
+        return new ScoredSegment(new Paragraph(line.index(), line.block(), start, end), unit);
     }
 }

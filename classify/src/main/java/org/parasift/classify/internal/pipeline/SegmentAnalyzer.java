@@ -111,7 +111,7 @@ final class SegmentAnalyzer {
             Piece piece = literal.pieces().get(span.index());
             shift = span.index() == previous ? shift : piece.start() - span.start();
             previous = span.index();
-            Unit row = groups.spansLines(span.index()) ? lines.ofLine(piece.line()) : restored.row();
+            Unit row = groups.spansLines(span.index()) ? lines.ofLine(piece.line()) : restored.unit();
             Paragraph line = literal.source().paragraphs().get(piece.line());
             segments.add(ScoredSegment.of(line, span.start() + shift, span.end() + shift, row));
         }
@@ -165,7 +165,7 @@ final class SegmentAnalyzer {
             if (own.size() <= 1 || scope(lines, line.index()) == Scope.NONE || !keepsSegment(own)) {
                 settled.add(new ScoredSegment(line, row));
             } else {
-                own.forEach(segment -> inheritTopicReview(row, segment.row()));
+                own.forEach(segment -> inheritTopicReview(row, segment.unit()));
                 settled.addAll(own);
             }
             first = end;
@@ -178,7 +178,7 @@ final class SegmentAnalyzer {
      * takes effect, the segment that is most like story text is then kept.
      */
     private static boolean keepsSegment(List<ScoredSegment> segments) {
-        List<Unit> rows = segments.stream().map(ScoredSegment::row).toList();
+        List<Unit> rows = segments.stream().map(ScoredSegment::unit).toList();
         Unit best = Collections.min(rows, MOST_LIKE_STORY);
         if (best.decision == Decision.DROP && rows.stream().anyMatch(row -> row.basis == Basis.TEMPLATE)) {
             best.decision = Decision.REVIEW;

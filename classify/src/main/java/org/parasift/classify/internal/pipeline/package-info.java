@@ -3,7 +3,7 @@
  *
  * <p>Read {@code Passes} first: it has their order. {@code Generation} selects the passes for text from a
  * {@code CompiledModel}, and {@code PagePasses} those for a web page. {@code Analyzer} opens an input, runs them and
- * caches the resulting table. {@code RemovalReasons} describes a dropped segment in words.
+ * caches the resulting table. {@code RemovalReasons} describes a dropped unit in words.
  */
 @NullMarked
 package org.parasift.classify.internal.pipeline;
