@@ -51,6 +51,7 @@
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <commonmark.version>0.33.0</commonmark.version>
 
     <error_prone.version>2.42.0</error_prone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -300,6 +301,16 @@
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
         <version>${jazzer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark-ext-gfm-tables</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -18,6 +18,17 @@
       <groupId>org.parasift</groupId>
       <artifactId>parasift-features</artifactId>
     </dependency>
+    <!-- The oracle for the Markdown reader. -->
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
