@@ -3,7 +3,11 @@ package org.parasift.io;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.MarkupModel;
@@ -61,6 +65,34 @@ class PageStoryKindsTest {
                 "<p><b>Will the army stay at the bridge?</b></p><p>%1$s</p><p><b>Are river patrols planned?</b></p><p>%1$s</p>";
         assertThat(clean(cleaner, briefing.formatted(answer), "").lines().filter(answer::equals))
                 .hasSize(2);
+    }
+
+    /** A capital letter is a paragraph, and R the one that is repeated. The percent sign is its bare text. */
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+        <h2>Tumbes</h2>AR<h2>El Oro</h2>BR                                 => 2
+        <p><b>Tumbes</b></p>AR<p><b>El Oro</b></p>BR                       => 2
+        <h2>Tumbes</h2>AR<h2>El Oro</h2>RBR                                => 2
+        <h2>Tumbes</h2>ARBR                                                => 1
+        <h2>Tumbes</h2>AR<h2>Tumbes</h2>BR                                 => 1
+        AR<h2>El Oro</h2>BR                                                => 1
+        <h2>Tumbes</h2>AR<h2>El Oro</h2>B<p class=lifted>%</p>             => 1
+        <h4>Key points</h4>AR<h2>El Oro</h2>BR                             => 1
+        """)
+    void keepsARepeatedParagraphOncePerSection(String layout, int copies) {
+        String repeated =
+                "Customs officers went back to work on Tuesday, but lorries still had to wait for several hours.";
+        Map<String, String> paragraphs = Map.of(
+                "A",
+                        "Soldiers took down their checkpoint on the coast road and returned to barracks, the governor said.",
+                "B",
+                        "Police seized four boats loaded with diesel near the mouth of the river and arrested their crews.",
+                "R", repeated);
+        String sections = Pattern.compile("[ABR]")
+                .matcher(layout)
+                .replaceAll(letter -> "<p>" + paragraphs.get(letter.group()) + "</p>");
+        assertThat(clean(cleaner, sections.replace("%", repeated), "").lines().filter(repeated::equals))
+                .hasSize(copies);
     }
 
     @Test

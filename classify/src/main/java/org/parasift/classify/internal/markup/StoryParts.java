@@ -1,8 +1,11 @@
 package org.parasift.classify.internal.markup;
 
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.text.PlaceColumns;
 
 /**
  * Finds the headline, standfirst and captions. Public ground truth usually omits them, so they cannot be learned; these
@@ -134,6 +137,7 @@ public final class StoryParts {
         int comments = 0;
         int previous = 0;
         boolean[] comment = new boolean[parts.length];
+        boolean[] inNewSection = inNewSection(page, story);
         for (int i = 0; i < parts.length; i++) {
             if (parts[i] != Part.NONE) {
                 continue;
@@ -144,7 +148,7 @@ public final class StoryParts {
                 // A comment with a score near 0 would otherwise be the only one that is kept, for review.
                 comment[i] = comments > 0 && box != 0 && page.layout.from[box] > page.headline;
             } else if (original < i
-                    && !(page.withRoles && BlockRoles.isInNewPlace(page, i))
+                    && !(page.withRoles && (inNewSection[i] || BlockRoles.isInNewPlace(page, i)))
                     && story[original]
                     && parts[original].isBody()
                     && page.size(i) > BlockFeatures.PROSE) {
@@ -161,6 +165,37 @@ public final class StoryParts {
         for (int i = 0; i < parts.length && comments > 1; i++) {
             parts[i] = comment[i] ? Part.COMMENT : parts[i];
         }
+    }
+
+    /**
+     * Finds the copies that are the first in their section, such as the same report for another region. Both the copy and
+     * its heading must have the style of the originals, which rules out pull quotes and summary boxes.
+     */
+    private static boolean[] inNewSection(BlockFeatures page, boolean[] story) {
+        record Occurrence(int text, int heading) {}
+        Set<Occurrence> seen = new HashSet<>();
+        int[] style = page.layout.sameStyle;
+        int[] headings = new int[story.length];
+        boolean[] inNewSection = new boolean[story.length];
+        int heading = -1;
+        for (int i = 0; i < story.length; i++) {
+            heading = story[i] && isSubheading(page, i) ? i : heading;
+            headings[i] = heading;
+            int original = page.text.original[i];
+            if (story[i] && headings[original] >= 0 && heading != i) {
+                inNewSection[i] = seen.add(new Occurrence(original, page.text.original[heading]))
+                        && style[i] == style[original]
+                        && style[heading] == style[headings[original]];
+            }
+        }
+        return inNewSection;
+    }
+
+    private static boolean isSubheading(BlockFeatures page, int block) {
+        PageTree.Block line = page.blocks.get(block);
+        boolean boldLine =
+                line.bold() > 0.9 && page.size(block) <= BlockFeatures.PROSE && !PlaceColumns.endsSentence(line.text());
+        return block != page.headline && (page.headingLevel(block) > 0 || boldLine);
     }
 
     private static int standfirst(BlockFeatures page, Part[] parts, boolean[] story, Sums body) {
