@@ -32,12 +32,14 @@ public final class EmbeddedHtml {
         if (text.indexOf('<') < 0 || !hasBlock(text)) {
             return text;
         }
-        return HtmlText.ofValue(BRACKET.matcher(text).replaceAll(bracket -> {
+        String escaped = BRACKET.matcher(text).replaceAll(bracket -> {
             String tag = bracket.group(1);
             boolean html = tag == null ? bracket.group().length() > 1 : Tag.isKnownTag(tag.toLowerCase(Locale.ROOT));
             return Matcher.quoteReplacement(
                     html ? bracket.group() : "&lt;" + bracket.group().substring(1));
-        }));
+        });
+        String converted = HtmlText.ofValue(escaped);
+        return converted.equals(escaped) ? text : converted;
     }
 
     private static boolean hasBlock(String text) {

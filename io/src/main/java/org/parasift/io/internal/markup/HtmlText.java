@@ -103,13 +103,24 @@ public final class HtmlText {
 
     /**
      * Returns the text of a table cell or JSON field if it is HTML, and otherwise the value itself. Line breaks separate
-     * paragraphs in HTML that has no paragraph tags, as content management systems store it.
+     * paragraphs in HTML that has no paragraph tags, as content management systems store it. {@link LiteralText} is kept as
+     * it is, and does not make a value HTML.
      */
     public static String ofValue(String value) {
         if (isPage(value)) {
             return of(value);
         }
-        return hasTag(value) ? ofFragment(value) : value;
+        return hasTag(value)
+                ? LiteralText.convert(value, isAllHtml(value), masked -> hasTag(masked) ? ofFragment(masked) : masked)
+                : value;
+    }
+
+    /** Returns whether a value has blocks, and tags at its start and in its last line, unlike text with a stray tag. */
+    private static boolean isAllHtml(String value) {
+        String trimmed = value.strip();
+        return LiteralText.startsWithTag(trimmed)
+                && trimmed.lastIndexOf('<') > trimmed.lastIndexOf('\n')
+                && BLOCKS.matcher(value).find();
     }
 
     /** Returns the text of a value that is known to be HTML. */

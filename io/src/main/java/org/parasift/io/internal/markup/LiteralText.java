@@ -1,0 +1,197 @@
+package org.parasift.io.internal.markup;
+
+import java.util.BitSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jsoup.parser.Tag;
+
+/**
+ * Protects the parts of a value that are not HTML while its tags are converted.
+ *
+ * <pre>{@code
+ * <https://a.example>, <name of sender>, x<y     angle brackets that are not tags
+ * | Monday | closed<br>all day |                 a line break in a Markdown table
+ * `<b>`, fenced code, [a](/b?c&copy=1)           Markdown code and link targets
+ * }</pre>
+ *
+ * The indentation of code and list items is kept too.
+ */
+final class LiteralText {
+    /** The characters that HTML interprets. Each is replaced by a noncharacter, which Unicode reserves for such use. */
+    private static final String SPECIAL = "<& \t";
+
+    private static final char FIRST_PLACEHOLDER = '\uFDD0';
+
+    private static final Pattern BRACKET =
+            Pattern.compile("<(/?)([a-zA-Z][\\w:.-]*+)(?=[\\s>=]|/\\s*+>|$)([^<>]*+)(>?)|<(?=/|[a-zA-Z])");
+    private static final Pattern ATTRIBUTE = Pattern.compile("\\w=|=\\s*+[\"']");
+    private static final Pattern QUOTED_ATTRIBUTE = Pattern.compile("\\w=[\"']");
+
+    /** Elements that are often left unclosed. Other names, as in {@code <address>}, are more likely placeholders. */
+    private static final Set<String> UNCLOSED = TextLines.names(
+            "br hr wbr img p div span li ul ol dl dt dd table thead tbody tfoot tr td th h1 h2 h3 h4 h5 h6 blockquote"
+                    + " figure figcaption pre center font small big a b i u em strong sub sup html head body");
+
+    /** With this many paragraphs and divisions, an unclosed element is more likely cut off than a placeholder. */
+    private static final int MANY_BLOCKS = 3;
+
+    private static final Pattern BLOCK_END = Pattern.compile("(?i)</(p|div)>");
+
+    private static final Pattern LINE = Pattern.compile("[^\\r\\n]++");
+
+    /** Tildes do not count, because a row of them is a common separator in plain text. */
+    private static final Pattern FENCE = Pattern.compile("[ \\t]*+(`{3,}+)([\\w +#.-]*+)");
+
+    private static final Pattern DELIMITER_ROW = Pattern.compile("(?=[^|]*+\\|)(?=.*--)[-|: \\t]++");
+    private static final Pattern BREAK = Pattern.compile("(?i)<br\\s*+/?>");
+
+    /** Wire services open quotations with backticks, so a code span must not touch a word or another backtick. */
+    private static final Pattern INLINE = Pattern.compile("(?<![`\\w])`[^`\\s][^`]*+`(?![`\\w])"
+            + "|\\]\\([^\\s()<>\\]]++\\)"
+            + "|^[ \\t]++(?=(?:[-*+]|\\d{1,9}[.)]) )");
+
+    private final String value;
+    private final BitSet literal = new BitSet();
+
+    private LiteralText(String value) {
+        this.value = value;
+    }
+
+    /**
+     * Applies a conversion of HTML to everything but the literal parts of a value.
+     *
+     * @param html whether the value is HTML throughout, so that it has no Markdown and every element name is a tag
+     */
+    static String convert(String value, boolean html, UnaryOperator<String> conversion) {
+        if (value.chars().anyMatch(LiteralText::isPlaceholder)) {
+            return conversion.apply(value);
+        }
+        LiteralText text = new LiteralText(value);
+        if (!html) {
+            text.markMarkdown();
+        }
+        text.markBrackets(html || text.hasManyBlocks());
+        return text.literal.isEmpty() ? conversion.apply(value) : restore(conversion.apply(text.masked()));
+    }
+
+    /** Returns whether a text starts with a comment or the tag of a standard element. */
+    static boolean startsWithTag(String text) {
+        Matcher bracket = BRACKET.matcher(text);
+        String name = bracket.lookingAt() ? bracket.group(2) : null;
+        return text.startsWith("<!") || (name != null && Tag.isKnownTag(name.toLowerCase(Locale.ROOT)));
+    }
+
+    private static boolean isPlaceholder(int c) {
+        return c >= FIRST_PLACEHOLDER && c < FIRST_PLACEHOLDER + SPECIAL.length();
+    }
+
+    private void markMarkdown() {
+        Matcher fence = FENCE.matcher(value);
+        Matcher delimiterRow = DELIMITER_ROW.matcher(value);
+        String openFence = "";
+        int codeStart = 0;
+        int previousStart = 0;
+        int previousEnd = 0;
+        boolean inTable = false;
+        for (Matcher line = LINE.matcher(value); line.find(); ) {
+            boolean isFence = fence.region(line.start(), line.end()).matches();
+            if (isFence && openFence.isEmpty()) {
+                openFence = fence.group(1);
+                codeStart = line.start();
+            } else if (isFence
+                    && fence.group(1).startsWith(openFence)
+                    && fence.group(2).isBlank()) {
+                literal.set(codeStart, line.end());
+                openFence = "";
+            }
+            if (delimiterRow.region(line.start(), line.end()).matches()) {
+                mark(BREAK, previousStart, previousEnd);
+                inTable = true;
+            }
+            inTable &= line.group().contains("|");
+            if (inTable) {
+                mark(BREAK, line.start(), line.end());
+            }
+            mark(INLINE, line.start(), line.end());
+            previousStart = line.start();
+            previousEnd = line.end();
+        }
+    }
+
+    private void mark(Pattern pattern, int start, int end) {
+        pattern.matcher(value).region(start, end).results().forEach(match -> literal.set(match.start(), match.end()));
+    }
+
+    private boolean hasManyBlocks() {
+        return BLOCK_END
+                        .matcher(value)
+                        .results()
+                        .filter(tag -> !literal.get(tag.start()))
+                        .count()
+                >= MANY_BLOCKS;
+    }
+
+    private void markBrackets(boolean html) {
+        Set<String> opened = names("");
+        Set<String> closed = names("/");
+        for (Matcher bracket = BRACKET.matcher(value); bracket.find(); ) {
+            if (bracket.group(2) == null || !isTag(bracket, html, opened, closed)) {
+                literal.set(bracket.start());
+            }
+        }
+    }
+
+    /** Returns the names in all start tags, or with a slash, in all end tags. */
+    private Set<String> names(String slash) {
+        return BRACKET.matcher(value)
+                .results()
+                .filter(tag -> slash.equals(tag.group(1)) && !literal.get(tag.start()))
+                .map(tag -> tag.group(2).toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isTag(Matcher bracket, boolean html, Set<String> opened, Set<String> closed) {
+        String name = bracket.group(2).toLowerCase(Locale.ROOT);
+        String attributes = bracket.group(3);
+        boolean known = Tag.isKnownTag(name) || (html && name.contains("-"));
+        // cut off, or with a bracket in an attribute      <img alt="a < b">
+        if (bracket.group(4).isEmpty()) {
+            return (html && (known || bracket.end() == value.length()))
+                    || QUOTED_ATTRIBUTE.matcher(attributes).find();
+        }
+        // end tag                                         </p>, <o:p></o:p>
+        if (!bracket.group(1).isEmpty()) {
+            return known || opened.contains(name) || html;
+        }
+        // syntax that prose does not have                 <amp-img src=a>, <page-break/>
+        if (attributes.endsWith("/") || ATTRIBUTE.matcher(attributes).find()) {
+            return true;
+        }
+        // a name and perhaps more words                   <br>, <video controls></video>, but not <a few words>
+        boolean phrase = name.length() == 1 && attributes.strip().contains(" ");
+        return (known && html)
+                || (closed.contains(name) && !phrase)
+                || (attributes.isBlank() && UNCLOSED.contains(name));
+    }
+
+    private String masked() {
+        char[] chars = value.toCharArray();
+        for (int i = literal.nextSetBit(0); i >= 0; i = literal.nextSetBit(i + 1)) {
+            int special = SPECIAL.indexOf(chars[i]);
+            chars[i] = special < 0 ? chars[i] : (char) (FIRST_PLACEHOLDER + special);
+        }
+        return new String(chars);
+    }
+
+    private static String restore(String text) {
+        char[] chars = text.toCharArray();
+        for (int i = 0; i < chars.length; i++) {
+            chars[i] = isPlaceholder(chars[i]) ? SPECIAL.charAt(chars[i] - FIRST_PLACEHOLDER) : chars[i];
+        }
+        return new String(chars);
+    }
+}
