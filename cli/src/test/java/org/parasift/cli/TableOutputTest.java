@@ -56,6 +56,23 @@ class TableOutputTest {
         assertThat(roundTrip(in, "out.csv")).isEqualTo(Files.readString(in));
     }
 
+    /** The percent sign is the text. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'markdown': '%', 'html': null, 'metadata': {'title': 'T'}}",
+                "{'success': true, 'data': {'markdown': '%', 'links': ['a'], 'metadata': {'title': 'T'}}}",
+                "{'url': 'a', 'markdown': {'raw_markdown': '%', 'fit_markdown': 'Advert'}}",
+                "{'code': 200, 'data': {'title': 'T', 'url': 'a', 'content': '%'}}",
+                "{'pageContent': '%', 'metadata': {}}",
+                "{'lc': 1, 'id': ['langchain', 'Document'], 'kwargs': {'page_content': '%', 'type': 'Document'}}",
+            })
+    void aCrawlersRecordKeepsItsShape(String record) throws IOException {
+        Path in = json(record.replace("%", "Advert\\nTalks"));
+        String cleaned = record.substring(0, record.length() - 1).replace("%", "Talks");
+        assertThat(roundTrip(in, "out.jsonl").replace('"', '\'')).startsWith(cleaned + ", 'parasift': ");
+    }
+
     @Test
     void aNullInPlaceOfTheFirstNestedTextKeepsLaterColumns() throws IOException {
         Path in = json("{'body': null}\n{'body': {'text': 'Talks', 'n': 1}}");

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Maps fields to column or JSON member names. An exact match is preferred, then one that ignores case and punctuation,
@@ -158,8 +157,11 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
             return sole;
         }
         // A flattened record names its columns by their paths, as in text.value.
-        Stream<String> last = among.stream().map(name -> telling(List.of(name.split("\\.", -1))));
-        return find(field, among, last.toList());
+        List<List<String>> paths =
+                among.stream().map(name -> List.of(name.split("\\.", -1))).toList();
+        int flattened =
+                find(field, among, paths.stream().map(FieldNames::telling).toList());
+        return flattened != NONE ? flattened : CrawlerFields.findText(paths);
     }
 
     /** Matches only names that are known exactly; messages use the spellings in {@code shown}. */

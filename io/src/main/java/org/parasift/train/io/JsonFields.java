@@ -49,6 +49,10 @@ final class JsonFields {
     private final String textName;
     private final String idName;
     private List<String> otherText = List.of();
+
+    /** Whether {@link #otherText} is one of the {@link CrawlerFields}, which any other name in the next object outranks. */
+    private boolean crawlerText;
+
     private @Nullable String otherId;
     private boolean idSearched;
     private final Map<Field, String> otherNames = new EnumMap<>(Field.class);
@@ -71,6 +75,9 @@ final class JsonFields {
 
     /** The fields of an object. If the text is null, {@code wrong} gives the reason. */
     record Found(@Nullable String id, @Nullable String text, int start, int end, String wrong) {}
+
+    /** The names that lead to a text, or none, and whether only {@link CrawlerFields} recognizes them. */
+    private record Location(List<String> path, boolean ofCrawler) {}
 
     /** The error for an object whose text is null. */
     String nullText() {
@@ -114,15 +121,22 @@ final class JsonFields {
 
     /** Finds the id and text. Throws {@link MalformedDataException} if the input is not a JSON object. */
     Found find(String object) {
+        if (crawlerText) {
+            otherText = List.of();
+            crawlerText = false;
+        }
         Found found = parse(object);
         if (found.text() == null && found.wrong().isEmpty()) {
-            otherText = locate(tree(object));
+            Location location = locate(tree(object));
+            otherText = location.path();
+            crawlerText = location.ofCrawler();
             found = otherText.isEmpty() ? found : parse(object);
             lastPath = otherText.isEmpty() ? lastPath : otherText();
         } else if (found.wrong().equals(notAString(true))) {
             // The text field is an object such as {"value": "…", "language": "en"}.
-            List<String> path =
-                    locate(JSON.createObjectNode().set(textName, tree(object).get(textName)));
+            List<String> path = locate(
+                            JSON.createObjectNode().set(textName, tree(object).get(textName)))
+                    .path();
             otherText = path.size() > 1 ? path : List.of();
             found = otherText.isEmpty() ? found : parse(object);
         }
@@ -299,8 +313,7 @@ final class JsonFields {
         }
     }
 
-    /** Returns the path of names that leads to the text, or an empty path. */
-    private List<String> locate(JsonNode root) {
+    private Location locate(JsonNode root) {
         List<List<String>> strings = new ArrayList<>();
         Map<List<String>, JsonNode> objects = Map.of(List.of(), root);
         for (int depth = 1; depth <= MAX_DEPTH && !objects.isEmpty(); depth++) {
@@ -308,12 +321,18 @@ final class JsonFields {
             objects = descend(objects, level);
             int index = names.findText(level, true);
             if (index >= 0) {
-                return level.get(index);
+                return new Location(level.get(index), false);
             }
             strings.addAll(level);
         }
-        int index = names.findText(strings, false);
-        return index >= 0 ? strings.get(index) : names.isNamed(Field.TEXT) ? List.of() : blocks(root);
+        int guessed = names.findText(strings, false);
+        if (names.isNamed(Field.TEXT)) {
+            return new Location(guessed >= 0 ? strings.get(guessed) : List.of(), false);
+        }
+        List<String> path = guessed >= 0 ? strings.get(guessed) : blocks(root);
+        // A header such as x-cache-context only happens to end like the name of a text.
+        int crawled = path.isEmpty() || CrawlerFields.isMetadata(path) ? CrawlerFields.findText(strings) : -1;
+        return crawled >= 0 ? new Location(strings.get(crawled), true) : new Location(path, false);
     }
 
     /** Finds the only member whose elements are typed as paragraphs, whatever its name. */
@@ -341,13 +360,19 @@ final class JsonFields {
         return below;
     }
 
-    /** Returns whether an object has at least one text outside arrays of objects. */
-    boolean hasText(JsonNode object) {
+    /** Returns whether an object has at least one text outside arrays of objects, with or without {@link CrawlerFields}. */
+    boolean hasText(JsonNode object, boolean withCrawlers) {
         try {
-            return !locate(object).isEmpty();
+            Location location = locate(object);
+            return !location.path().isEmpty() && (withCrawlers || !location.ofCrawler());
         } catch (MalformedDataException several) {
             return true;
         }
+    }
+
+    /** Returns whether the last object's text is in one of the {@link CrawlerFields}. */
+    boolean isCrawlerText() {
+        return crawlerText;
     }
 
     boolean isTextName(String name) {
@@ -355,6 +380,7 @@ final class JsonFields {
         return name.equals(textName)
                 || plain.equals(Field.TEXT.usual())
                 || Field.TEXT.others().contains(plain)
+                || (crawlerText && CrawlerFields.isText(name))
                 || (!otherText.isEmpty()
                         && name.equals(otherText.get(otherText.size() - 1))
                         && !FieldNames.VALUES.contains(name));
@@ -368,6 +394,7 @@ final class JsonFields {
     /** Discards the remembered path, which belonged to a wrapper. */
     void forget() {
         otherText = List.of();
+        crawlerText = false;
         lastPath = "";
         idSearched = false;
     }

@@ -85,13 +85,36 @@ record JsonNesting(JsonFields fields) {
     }
 
     private boolean containsText(JsonNode node, boolean candidate) {
-        if (candidate && node.isObject() && fields.hasText(node)) {
+        return containsText(node, candidate, true);
+    }
+
+    private boolean containsText(JsonNode node, boolean candidate, boolean withCrawlers) {
+        if (candidate && node.isObject() && fields.hasText(node, withCrawlers)) {
             return true;
         }
         for (JsonNode child : node) {
-            if (containsText(child, node.isArray())) {
+            if (containsText(child, node.isArray(), withCrawlers)) {
                 return true;
             }
+        }
+        return false;
+    }
+
+    /**
+     * Returns whether an object with a crawler's text at {@code path} contains other records. Further Markdown in the
+     * text's own object, such as {@code markdown_v2}, is a copy of the text.
+     */
+    boolean isWrapper(JsonNode object, List<String> path) {
+        JsonNode node = object;
+        for (String name : path) {
+            for (Map.Entry<String, JsonNode> member : node.properties()) {
+                if (!member.getKey().equals(name)
+                        && !CrawlerFields.isMetadata(List.of(member.getKey()))
+                        && containsText(member.getValue(), true, !CrawlerFields.isText(name))) {
+                    return true;
+                }
+            }
+            node = node.path(name);
         }
         return false;
     }
@@ -165,7 +188,9 @@ record JsonNesting(JsonFields fields) {
                 int length = length(member.getKey(), value);
                 boolean text = length >= (hasTitle(node) ? 1 : ARTICLE_CHARS) && fields.isTextName(member.getKey());
                 article |= text && path.isEmpty();
-                if (!text && !JsonParagraphs.isRuns(value)) {
+                // Crawl4AI gives each link of a page a title and a text.
+                boolean links = member.getKey().equals("links") && value.has("internal") && value.has("external");
+                if (!text && !links && !JsonParagraphs.isRuns(value)) {
                     collect(value, List.of(), found);
                 }
             }

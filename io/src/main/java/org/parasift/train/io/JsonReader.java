@@ -127,6 +127,10 @@ public final class JsonReader extends DataReader {
 
     /** Returns whether a text belongs to a wrapper, like {@code message} or {@code query.text}, or to one of its articles. */
     private boolean isIncidental(String line, String text) {
+        if (fields.isCrawlerText()) {
+            JsonNode object = JsonFields.tree(line);
+            return nesting.isWrapper(object, fields.path(object));
+        }
         if ((hasText && arrays.isEmpty()) || line.indexOf('{', 1) < 0) {
             return false;
         }

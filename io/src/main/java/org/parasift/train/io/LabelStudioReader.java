@@ -103,7 +103,11 @@ final class LabelStudioReader extends DataReader {
             names.put(field, keys.get(index));
         });
         articles.see(names, values, tasks.line());
-        String key = names.containsKey(Field.TEXT) ? names.get(Field.TEXT) : textKey(task, keys);
+        String found = names.getOrDefault(Field.TEXT, "");
+        // The field that was annotated outranks a crawler's Markdown.
+        boolean markdown =
+                !options.fields().isNamed(Field.TEXT) && FieldNames.plain(found).endsWith("markdown");
+        String key = found.isEmpty() || markdown ? textKey(task, keys) : found;
         JsonNode text = data.path(key);
         String content = text.isContainerNode() ? JsonParagraphs.of(key, text) : text.asText("");
         values.put(Field.TEXT, texts.of(content, tasks.line()));

@@ -38,6 +38,9 @@ public final class NestedText {
         if (column >= 0 && paths.stream().anyMatch(path -> path.get(0).equals(columns.get(column)))) {
             return true;
         }
+        if (column < 0 && !fields.isNamed(Field.TEXT) && CrawlerFields.findText(paths) >= 0) {
+            return true;
+        }
         return (column < 0 || !fields.isTextName(columns.get(column)))
                 && paths.stream()
                         .anyMatch(path -> fields.name(Field.TEXT).startsWith(path.get(0) + ".")

@@ -1,0 +1,94 @@
+package org.parasift.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.NestedText;
+
+/** The records of Firecrawl, Crawl4AI, Jina Reader and LangChain are read without options. */
+class CrawlerRecordsTest {
+    private static final String DESCRIPTION =
+            "The harbour reopened on Friday after a week of repairs, and the first ferries left on time.";
+
+    private static final String LINKS =
+            "'links': {'internal': [{'href': '/', 'text': 'Home', 'title': ''}], 'external': []}";
+
+    /** The percent sign is a description, and the ampersand the links of Crawl4AI. */
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+        # Firecrawl
+        {'markdown': 'A', 'html': null, 'metadata': {'description': '%', 'parsely-content': 'x'}} => A
+        {'success': true, 'data': {'markdown': 'A', 'metadata': {'description': '%'}}}            => A
+        {'status': 'completed', 'data': [{'markdown': 'A'}, {'markdown': 'B'}]}                   => A B
+        {'data': {'web': [{'title': 'T', 'markdown': 'A'}], 'news': [{'markdown': 'B'}]}}         => A B
+        # Crawl4AI
+        {'url': 'a', 'cleaned_html': '<p>x</p>', &, 'markdown': 'A'}                              => A
+        {'markdown': 'A', 'markdown_v2': {'raw_markdown': 'x'}}                                   => A
+        {'metadata': {'description': '%'}, &, 'markdown': {'raw_markdown': 'A', 'fit_markdown': '%'}} => A
+        {'response_headers': {'x-cache-context': 'x'}, 'markdown': {'raw_markdown': 'A'}}         => A
+        {'success': true, 'results': [{&, 'markdown': {'raw_markdown': 'A'}}, {'markdown': 'B'}]} => A B
+        # Jina Reader
+        {'code': 200, 'data': {'title': 'T', 'description': '%', 'url': 'a', 'content': 'A'}}     => A
+        {'code': 200, 'data': [{'title': 'T', 'content': 'A'}, {'title': 'T', 'content': 'B'}]}   => A B
+        # LangChain
+        {'id': null, 'metadata': {'link_text': 'x'}, 'page_content': 'A', 'type': 'Document'}     => A
+        [{'pageContent': 'A', 'metadata': {}}, {'pageContent': 'B', 'metadata': {}}]              => A B
+        {'lc': 1, 'id': ['langchain', 'Document'], 'kwargs': {'page_content': 'A'}}               => A
+        # Any other text comes first.
+        {'html': '<p>A</p>', &, 'markdown': {'raw_markdown': 'x'}}                                => A
+        {'markdown': 'x', 'post_content': 'A'}                                                    => A
+        {'markdown': 'x', 'story': {'body': 'A'}}                                                 => A
+        {'markdown': 'x', 'items': [{'text': 'A'}, {'text': 'B'}]}                                => A B
+        {'markdown': 'A'}␊{'markdown': 'x', 'body': 'B'}␊{'markdown': 'C'}                        => A B C
+        # Several records in one object
+        {'count': 2, 'a': {'markdown': 'A'}, 'b': {'markdown': 'B'}}                              => A B
+        {'markdown': {'0': 'A', '1': 'B'}, 'url': {'0': 'a', '1': 'b'}}                           => A B
+        """)
+    void jsonIsRead(String json, String texts) throws IOException {
+        String input = json.replace("%", DESCRIPTION).replace("&", LINKS).replace('\'', '"');
+        assertThat(read(input, "a.json")).containsExactly(texts.split(" ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        url,markdown␊a,A
+        url,markdown.fit_markdown,markdown.raw_markdown␊a,x,A
+        markdown,post_content␊x,A
+        """)
+    void tablesAreRead(String table) throws IOException {
+        assertThat(read(table, "a.csv")).containsExactly("A");
+    }
+
+    @Test
+    void markdownIsFoundInAParquetStruct() {
+        FieldNames fields = new FieldNames(Map.of(Field.TEXT, "text"));
+        List<List<String>> paths = List.of(List.of("data", "markdown"));
+        assertThat(NestedText.isIn(fields, List.of("success", "data"), paths)).isTrue();
+    }
+
+    /** Returns the texts, and checks that nothing fails or is skipped. */
+    private static List<String> read(String input, String name) throws IOException {
+        byte[] bytes = input.replace('␊', '\n').getBytes(StandardCharsets.UTF_8);
+        List<String> texts = new ArrayList<>();
+        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(bytes), name, ReadOptions.DEFAULT)) {
+            documents.forEachRemaining(document -> {
+                assertThat(document).isInstanceOf(Document.Text.class);
+                texts.add(((Document.Text) document).article().text().strip());
+            });
+            assertThat(documents.notices().skipped()).isEmpty();
+        }
+        return texts;
+    }
+}
