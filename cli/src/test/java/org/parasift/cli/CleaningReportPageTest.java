@@ -139,6 +139,12 @@ class CleaningReportPageTest {
     }
 
     @Test
+    void anEmptyTextDoesNotStopTheReport() throws IOException {
+        assertThat(clean("id,text\n" + Csv.line("a", " ") + Csv.line("b", FOOTBALL)))
+                .contains("</html>");
+    }
+
+    @Test
     void entriesLinkOnlyToWebAddresses() throws IOException {
         String page = clean("id,url,text\n"
                 + Csv.line("a", " https://sport.example/a?b=1&c=\"2\"", FOOTBALL)

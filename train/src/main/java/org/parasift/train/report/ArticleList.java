@@ -63,8 +63,8 @@ final class ArticleList {
     private static View describe(ReportedArticle article, String url) {
         double probability = article.topic().probability().orElseThrow();
         List<String> story = story(article.anyTopic());
-        String title =
-                article.title().isBlank() ? story.get(0) : article.title().strip();
+        String firstLine = story.isEmpty() ? "" : story.get(0);
+        String title = article.title().isBlank() ? firstLine : article.title().strip();
         String text = fullText(article);
         // Percent-encoding carries the id exactly; HTML cannot contain every character.
         String key = article.id().length() > MAX_ID ? "" : URLEncoder.encode(article.id(), StandardCharsets.UTF_8);
