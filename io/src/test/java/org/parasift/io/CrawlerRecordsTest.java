@@ -33,12 +33,14 @@ class CrawlerRecordsTest {
         {'success': true, 'data': {'markdown': 'A', 'metadata': {'description': '%'}}}            => A
         {'status': 'completed', 'data': [{'markdown': 'A'}, {'markdown': 'B'}]}                   => A B
         {'data': {'web': [{'title': 'T', 'markdown': 'A'}], 'news': [{'markdown': 'B'}]}}         => A B
+        {'data': {'markdown': 'A', 'metadata': {'content': 'x'}}}                                 => A
         # Crawl4AI
         {'url': 'a', 'cleaned_html': '<p>x</p>', &, 'markdown': 'A'}                              => A
         {'markdown': 'A', 'markdown_v2': {'raw_markdown': 'x'}}                                   => A
         {'metadata': {'description': '%'}, &, 'markdown': {'raw_markdown': 'A', 'fit_markdown': '%'}} => A
         {'response_headers': {'x-cache-context': 'x'}, 'markdown': {'raw_markdown': 'A'}}         => A
         {'success': true, 'results': [{&, 'markdown': {'raw_markdown': 'A'}}, {'markdown': 'B'}]} => A B
+        {'markdown': {'raw_markdown': 'A'}, 'extracted_content': '[]'}                            => A
         # Jina Reader
         {'code': 200, 'data': {'title': 'T', 'description': '%', 'url': 'a', 'content': 'A'}}     => A
         {'code': 200, 'data': [{'title': 'T', 'content': 'A'}, {'title': 'T', 'content': 'B'}]}   => A B
@@ -46,6 +48,7 @@ class CrawlerRecordsTest {
         {'id': null, 'metadata': {'link_text': 'x'}, 'page_content': 'A', 'type': 'Document'}     => A
         [{'pageContent': 'A', 'metadata': {}}, {'pageContent': 'B', 'metadata': {}}]              => A B
         {'lc': 1, 'id': ['langchain', 'Document'], 'kwargs': {'page_content': 'A'}}               => A
+        {'page_content': 'A', 'metadata': {'text': 'x'}}                                          => A
         # Any other text comes first.
         {'html': '<p>A</p>', &, 'markdown': {'raw_markdown': 'x'}}                                => A
         {'markdown': 'x', 'post_content': 'A'}                                                    => A

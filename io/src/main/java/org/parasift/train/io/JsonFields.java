@@ -320,18 +320,22 @@ final class JsonFields {
             List<List<String>> level = new ArrayList<>();
             objects = descend(objects, level);
             int index = names.findText(level, true);
-            if (index >= 0) {
-                return new Location(level.get(index), false);
-            }
             strings.addAll(level);
+            if (index >= 0) {
+                return unlessMetadata(level.get(index), strings);
+            }
         }
         int guessed = names.findText(strings, false);
         if (names.isNamed(Field.TEXT)) {
             return new Location(guessed >= 0 ? strings.get(guessed) : List.of(), false);
         }
-        List<String> path = guessed >= 0 ? strings.get(guessed) : blocks(root);
-        // A header such as x-cache-context only happens to end like the name of a text.
-        int crawled = path.isEmpty() || CrawlerFields.isMetadata(path) ? CrawlerFields.findText(strings) : -1;
+        return unlessMetadata(guessed >= 0 ? strings.get(guessed) : blocks(root), strings);
+    }
+
+    /** Prefers a crawler's text to no path, and to one that only looks like a text, such as {@code metadata.content}. */
+    private Location unlessMetadata(List<String> path, List<List<String>> strings) {
+        boolean isDoubtful = !names.isNamed(Field.TEXT) && (path.isEmpty() || CrawlerFields.isMetadata(path));
+        int crawled = isDoubtful ? CrawlerFields.findText(strings) : -1;
         return crawled >= 0 ? new Location(strings.get(crawled), true) : new Location(path, false);
     }
 
