@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.classify.internal.pipeline.ScoredSegment;
 import org.parasift.classify.internal.score.TemplateScorer;
+import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitPrediction;
 import org.parasift.text.Paragraph;
@@ -76,8 +76,12 @@ record ArticleAnalysis(
     static Set<Integer> continuations(List<ScoredSegment> segments) {
         Set<Integer> continuations = new HashSet<>();
         for (int i = 1; i < segments.size(); i++) {
-            Unit unit = segments.get(i).unit();
-            if (unit == segments.get(i - 1).unit() && !unit.isTable) {
+            ScoredSegment previous = segments.get(i - 1);
+            ScoredSegment next = segments.get(i);
+            if (next.unit() == previous.unit()
+                    && !next.unit().isTable
+                    && !next.isDependent()
+                    && !previous.isDependent()) {
                 continuations.add(i);
             }
         }

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import org.parasift.classify.internal.pass.PieceScorer;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.unit.UnitScores;
@@ -34,6 +35,9 @@ public interface FineTuningInputs {
         UnitTable table = pipeline.analyzer().analyze(article, classifier.settings());
         for (int line = 0; line < table.lines(); line++) {
             UnitScores scores = table.ofLine(line).prediction.scores();
+            if (scores.scorer() instanceof PieceScorer piece) {
+                scores = piece.asParagraph();
+            }
             if (scores.scorer() instanceof TextModelScorer scorer) {
                 Page page = scorer.text().page();
                 pipeline.extractor().bags(page, scores.index(), features);

@@ -38,6 +38,11 @@ final class ModelSections {
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
+        if (model.segmentModel()
+                .filter(segments -> segments.segmenter().dividesFirst())
+                .isPresent()) {
+            return 6;
+        }
         if (!model.templates().isEmpty()
                 || model.languageIdModel().isPresent()
                 || model.segmentModel().isPresent()

@@ -1,7 +1,9 @@
 package org.parasift.classify;
 
 import java.util.Map;
+import org.parasift.classify.internal.legacy.PieceFeatures;
 import org.parasift.classify.internal.segmenter.GapModel;
+import org.parasift.classify.internal.segmenter.PieceColumns;
 import org.parasift.classify.internal.segmenter.Segmenter;
 
 /**
@@ -12,6 +14,8 @@ public final class SegmentModel {
     private final Segmenter segmenter;
 
     SegmentModel(Segmenter segmenter) {
+        Segmenter.requireColumns(
+                segmenter.pieces(), segmenter.dividesFirst() ? PieceColumns.NAMES : PieceFeatures.NAMES);
         this.segmenter = segmenter;
     }
 

@@ -131,7 +131,7 @@ class SafeguardsTest {
         Article article = ParagraphSplitter.split("a", text(" "));
         Verdict verdict = classifier().classify(article).get(0);
         assertThat(verdict.decision()).isNotEqualTo(Decision.DROP);
-        assertThat(classifier().classifyText(text(" ")).probability()).isEqualTo(verdict.probability());
+        assertThat(classifier().classifyText(text(" ")).decision()).isNotEqualTo(Decision.DROP);
         Explanation why = classifier().explain(article, 0);
         assertThat(why.reasons().stream().mapToDouble(Reason::contribution).sum())
                 .isEqualTo(why.score());

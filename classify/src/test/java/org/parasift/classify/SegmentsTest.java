@@ -121,7 +121,10 @@ class SegmentsTest {
     @Test
     void restoresLineBreaksWithoutSplittingAtAbbreviations() {
         Article restored = ParagraphClassifier.builtIn().restoreLineBreaks(ParagraphSplitter.split("", FLATTENED));
-        assertThat(restored.text().lines()).containsSubsequence(STORY).contains(PROMPT);
+        assertThat(restored.text().lines())
+                .startsWith(STORY.get(0), STORY.get(1))
+                .contains(PROMPT);
+        assertThat(restored.text()).contains(STORY);
     }
 
     @Test

@@ -142,7 +142,7 @@ class SiteTemplatesTest {
         ModelFile.write(model, bytes);
         assertThat(ByteBuffer.wrap(bytes.toByteArray()).getInt(8))
                 .as("format version")
-                .isEqualTo(5);
+                .isEqualTo(6);
         assertThat(ModelFile.read(new ByteArrayInputStream(bytes.toByteArray()))
                         .templates()
                         .list())

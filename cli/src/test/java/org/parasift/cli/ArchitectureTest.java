@@ -133,7 +133,8 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage(LEGACY)
             .and()
-            .haveNameNotMatching("org\\.parasift\\.classify\\.(.*\\.)?(Generation|Pipeline|ModelParts|MarkupModel)")
+            .haveNameNotMatching(
+                    "org\\.parasift\\.classify\\.(.*\\.)?(Generation|Pipeline|ModelParts|MarkupModel|SegmentModel)")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(LEGACY);

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -46,6 +48,7 @@ final class BuiltInTrainingFiles {
     private static final int PARAGRAPHS = 9;
 
     private final Random random = new Random(1);
+    private final Map<String, List<String>> storyOfPage = new HashMap<>();
 
     private BuiltInTrainingFiles() {}
 
@@ -61,6 +64,7 @@ final class BuiltInTrainingFiles {
         for (String name : List.of("html-dev", "html-extra", "html-more")) {
             write(folder.resolve("html/" + name + ".jsonl.xz"), lines(4, i -> files.webPage(name, i)));
         }
+        write(folder.resolve("html/scraped-dev.jsonl.xz"), lines(2, files::scrapedText));
         for (String name : List.of("dev-readability", "dev-trafilatura")) {
             write(folder.resolve("html/" + name + ".jsonl.xz"), lines(2, i -> files.article("html-dev", i)));
         }
@@ -141,11 +145,17 @@ final class BuiltInTrainingFiles {
 
     private String webPage(String name, int number) {
         List<String> story = story(number);
+        storyOfPage.put(name + number, story);
         String menu = "<li><a href='/'>Home</a>".repeat(5);
         String html =
                 "<nav>%s</nav><article><p>%s</article><footer>%1$s</footer>".formatted(menu, String.join("<p>", story));
         return """
                 {"id": "%s", "site": "%1$s.example", "language": "%s", "html": "%s", "body": "%s"}""".formatted(name + number, number % 2 == 0 ? "en" : "de", html, String.join("\\n", story));
+    }
+
+    private String scrapedText(int number) {
+        return """
+                {"id": "html-dev%d", "scraper": "get_text space", "text": "Home Home %s"}""".formatted(number, String.join(" ", storyOfPage.get("html-dev" + number)));
     }
 
     private List<String> story(int number) {

@@ -147,6 +147,8 @@ final class DocFiles {
                     folder.resolve("html/" + name + ".jsonl.xz"),
                     pages(random, name.equals("html-extra") ? "extra" : "page"));
         }
+        // Each page also has the fields of a scraper's text.
+        Files.copy(folder.resolve("html/html-dev.jsonl.xz"), folder.resolve("html/scraped-dev.jsonl.xz"));
         for (String name : List.of("news-pool", "topics-dev", "multi-dev")) {
             xz(folder.resolve("topics/" + name + ".jsonl.xz"), topics(random, name));
         }
@@ -228,7 +230,7 @@ final class DocFiles {
         for (int i = 0; i < 30; i++) {
             List<String> story = story(random, i);
             lines.append(
-                    "{\"id\": \"%s\", \"site\": \"s%s.example\", \"language\": \"%s\", \"html\": \"%s\", \"body\": \"%s\", \"text\": \"%5$s\"}\n"
+                    "{\"id\": \"%s\", \"site\": \"s%s.example\", \"language\": \"%s\", \"html\": \"%s\", \"body\": \"%s\", \"scraper\": \"p newline\", \"text\": \"%5$s\"}\n"
                             .formatted(
                                     name + i,
                                     i % 15,

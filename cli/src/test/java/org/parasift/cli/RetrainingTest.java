@@ -121,7 +121,7 @@ class RetrainingTest {
     @CsvSource(delimiter = '|', textBlock = """
             omitted-rules = story-sentence       | segments
             segments.sentence-margin = -1        | segments
-            other-languages.offset = 0           | other languages
+            other-languages.offset = 0           | other languages, segments
             calibration.review-threshold = 0.1   | calibration, segments
             text-scores.spam-weight = 1          | first stage, second stage, calibration, segments
             word-vectors.window-size = 3         | word vectors, first stage, second stage, calibration, segments

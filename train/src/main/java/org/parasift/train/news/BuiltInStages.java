@@ -1,17 +1,22 @@
 package org.parasift.train.news;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
+import org.parasift.classify.SegmentModel;
 import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.Fitter;
@@ -24,6 +29,7 @@ import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.builtin.OtherLanguageData;
 import org.parasift.train.news.internal.builtin.Stage;
 import org.parasift.train.news.internal.builtin.StageCodecs;
+import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.language.LanguageIdData;
 import org.parasift.train.news.internal.language.LanguageIdTraining;
 import org.parasift.train.news.internal.segments.SegmentData;
@@ -53,8 +59,35 @@ final class BuiltInStages {
         this.progress = progress;
     }
 
-    /** Trains the model. The short stages come first, so that a fault in their data shows early. */
+    /**
+     * The results of all stages.
+     *
+     * @param english the paragraph model with its language identifier
+     * @param segments the model without each fold, with its segmenter; then an otherwise empty model with the final segmenter
+     */
+    private record Parts(Model topic, Model identifier, MarkupModel languages, Model english, List<Model> segments) {}
+
+    /** Trains the model. */
     Model run() throws IOException {
+        Parts parts = parts();
+        SegmentModel segments =
+                parts.segments.get(parts.segments.size() - 1).segmentModel().orElseThrow();
+        return assemble(parts.english.withSegmentModel(segments), parts.languages, parts.topic, parts.identifier);
+    }
+
+    /** Returns a function from a site to the model of the fold that holds it out. */
+    Function<String, Model> heldOutModels() throws IOException {
+        Parts parts = parts();
+        NewsFolds folds = folds(Stage.SEGMENTS.select(settings));
+        List<Model> models = parts.segments.subList(0, folds.folds()).stream()
+                .map(model -> Pruning.apply(model, settings)
+                        .withTopicModel(parts.topic.topicModel().orElseThrow()))
+                .toList();
+        return site -> models.get(folds.foldOfAnySite(NewsExamples.domain(site)));
+    }
+
+    /** The short stages come first, so that a fault in their data shows early. */
+    private Parts parts() throws IOException {
         Model topic = Stage.TOPIC_MODEL.run(cache, settings, files.hashes(), StageCodecs.MODEL, this::topicModel);
         Model identifier = Stage.LANGUAGE_IDENTIFIER.run(
                 cache, settings, files.hashes(), StageCodecs.MODEL, this::languageIdentifier);
@@ -67,13 +100,13 @@ final class BuiltInStages {
                 cache, settings, dataKey, StageCodecs.MODEL, own -> calibratedModel(dataKey, own));
         reportScores(paragraphs);
         Model english = withLanguageRules(paragraphs, identifier);
-        Model segments = Stage.SEGMENTS.run(
+        List<Model> segments = Stage.SEGMENTS.run(
                 cache,
                 settings,
                 segmentsKey(dataKey, identifier),
-                StageCodecs.MODEL,
+                Codec.MODELS,
                 own -> segments(dataKey, english, own));
-        return assemble(english.withSegmentModel(segments.segmentModel().orElseThrow()), languages, topic, identifier);
+        return new Parts(topic, identifier, languages, english, segments);
     }
 
     /** Returns an otherwise empty model with the topic model and its manifest entries. */
@@ -165,24 +198,54 @@ final class BuiltInStages {
         return model;
     }
 
-    /** The segmenter also depends on the files of the language identifier. */
-    private static Map<String, String> segmentsKey(Map<String, String> dataKey, Model identifier) {
+    /** The segmenter also depends on the files of the language identifier and of the other languages, and on scraper output. */
+    private Map<String, String> segmentsKey(Map<String, String> dataKey, Model identifier) {
         Map<String, String> key = new TreeMap<>(identifier.manifest());
-        key.putAll(dataKey);
+        key.putAll(otherLanguagesKey(dataKey));
+        key.putAll(scraperOutputHash());
         return key;
     }
 
-    /** Returns an otherwise empty model with the segment model for a finished paragraph model. */
-    private Model segments(Map<String, String> dataKey, Model english, Settings own) throws IOException {
+    private Map<String, String> scraperOutputHash() {
+        Map<String, String> hash = new TreeMap<>();
+        files.hashes().forEach((file, sha256) -> {
+            if (file.endsWith(SegmentDataReader.SCRAPED)) {
+                hash.put("segments.sha256." + Path.of(file).getFileName(), sha256);
+            }
+        });
+        return hash;
+    }
+
+    /** Returns {@link Parts#segments} for a finished paragraph model. */
+    private List<Model> segments(Map<String, String> dataKey, Model english, Settings own) throws IOException {
         NewsFolds folds = folds(own);
-        List<Model> foldModels = secondStage(folds, dataKey, own).subList(0, folds.folds()).stream()
+        OtherLanguageTraining training = new OtherLanguageTraining(files.dataFolder(), labels, data(), own);
+        List<MarkupModel> languages = IntStream.range(0, folds.folds())
+                .parallel()
+                .mapToObj(fold -> training.fit(language -> true, site -> folds.foldOfAnySite(site) != fold))
+                .toList();
+        List<Model> paragraphs = calibratedFolds(folds, dataKey, english, own);
+        List<Model> foldModels = IntStream.range(0, folds.folds())
+                .mapToObj(fold -> paragraphs.get(fold).withOtherLanguages(languages.get(fold)))
+                .toList();
+        LanguageIdModel identifier = english.languageIdModel().orElseThrow();
+        SegmentData texts = SegmentDataReader.read(files.dataFolder(), labels, folds, identifier, training, own);
+        files.requireUnchanged();
+        List<Model> results = new ArrayList<>();
+        for (SegmentModel segments : new SegmenterTraining(texts, foldModels, own).fit()) {
+            int fold = results.size();
+            results.add((fold < folds.folds() ? foldModels.get(fold) : StageCodecs.EMPTY).withSegmentModel(segments));
+        }
+        return results;
+    }
+
+    /** Returns the paragraph model without each fold, with the calibration and the rules of the finished one. */
+    private List<Model> calibratedFolds(NewsFolds folds, Map<String, String> dataKey, Model english, Settings own)
+            throws IOException {
+        return secondStage(folds, dataKey, own).subList(0, folds.folds()).stream()
                 .map(model ->
                         withLanguageRules(model.with(english.calibration()).with(english.policy()), english))
                 .toList();
-        LanguageIdModel identifier = english.languageIdModel().orElseThrow();
-        SegmentData texts = SegmentDataReader.read(files.dataFolder(), labels, folds, identifier, own);
-        files.requireUnchanged();
-        return StageCodecs.EMPTY.withSegmentModel(new SegmenterTraining(texts, foldModels, identifier, own).fit());
     }
 
     private static String describe(Scores scores) {
@@ -211,6 +274,7 @@ final class BuiltInStages {
                 manifest.put(key, hash);
             }
         });
+        manifest.putAll(scraperOutputHash());
         manifest.putAll(settings.without("markup").manifest());
         return model.withManifest(manifest).withGolden(Fitter.GOLDEN);
     }

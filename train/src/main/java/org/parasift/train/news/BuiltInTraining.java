@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.parasift.classify.Model;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
@@ -57,17 +58,30 @@ public final class BuiltInTraining {
                         () -> new IOException("no subjects.csv among the label files (expected those of train/labels)"))
                 .resolveSibling("");
         Settings settings = Settings.defaults().with("seed", seed);
-        return run(folder, labelFolder, labels, settings, Optional.empty(), progress);
+        return stages(folder, labelFolder, labels, settings, Optional.empty(), progress)
+                .run();
     }
 
     /** Trains the built-in model with the values of a settings file and all label files in a folder. Internal to Parasift. */
     public static Model run(
             Path folder, Path labelFolder, Settings settings, Optional<Path> cacheFolder, Consumer<String> progress)
             throws IOException {
-        return run(folder, labelFolder, LabelFiles.in(labelFolder), settings, cacheFolder, progress);
+        return stages(folder, labelFolder, LabelFiles.in(labelFolder), settings, cacheFolder, progress)
+                .run();
     }
 
-    private static Model run(
+    /**
+     * Trains as {@link #run(Path, Path, Settings, Optional, Consumer) run} does, and returns a function from a site to a
+     * model that has not seen it. Only the topic model, the language identifier and the joiner have. Internal to Parasift.
+     */
+    public static Function<String, Model> heldOutModels(
+            Path folder, Path labelFolder, Settings settings, Optional<Path> cacheFolder, Consumer<String> progress)
+            throws IOException {
+        return stages(folder, labelFolder, LabelFiles.in(labelFolder), settings, cacheFolder, progress)
+                .heldOutModels();
+    }
+
+    private static BuiltInStages stages(
             Path folder,
             Path labelFolder,
             LabelFiles labels,
@@ -79,7 +93,7 @@ public final class BuiltInTraining {
         Optional<Path> property =
                 Optional.ofNullable(System.getProperty(FOLD_MODELS)).map(Path::of);
         StageCache cache = StageCache.in(cacheFolder.or(() -> property), progress);
-        return new BuiltInStages(files, labels, settings, cache, progress).run();
+        return new BuiltInStages(files, labels, settings, cache, progress);
     }
 
     /** Trains a model with other data or settings, fitting up to {@code threads} folds in parallel. */

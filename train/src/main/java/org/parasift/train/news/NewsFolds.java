@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.parasift.text.Article;
+import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 
 /**
@@ -67,6 +68,11 @@ public final class NewsFolds {
     /** Returns the fold that holds out a site, or 0 for an unknown site. Requires folds by site. */
     public int foldOfSite(String site) {
         return foldOf.getOrDefault(site, 0);
+    }
+
+    /** Does the same, but spreads the unknown sites over all folds. No model of these folds has seen them. */
+    int foldOfAnySite(String site) {
+        return foldOf.getOrDefault(site, Math.floorMod(Tokenizer.hash(site), folds));
     }
 
     /** Returns a fold's labelled rows, including uncounted ones. */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -159,21 +160,32 @@ public final class OtherLanguageTraining {
 
     /** Fits a model for {@link org.parasift.classify.Model#withOtherLanguages} to English and the selected languages. */
     public MarkupModel fit(Predicate<String> languages) {
-        WordingTraining.Scores wording = fitWording(languages);
+        return fit(languages, site -> true);
+    }
+
+    /** Does the same with the texts of some sites. The English texts of all sites are used. */
+    MarkupModel fit(Predicate<String> languages, Predicate<String> sites) {
+        Predicate<LanguageText> selected = text -> languages.test(text.language()) && sites.test(text.site());
+        WordingTraining.Scores wording = fitWording(languages, selected);
         BlockTraining<LanguageText> trees = new BlockTraining<>(settings, "other-languages");
         for (WeightedText next : training) {
-            if (next.text.language().equals(ENGLISH) || languages.test(next.text.language())) {
+            if (next.text.language().equals(ENGLISH) || selected.test(next.text)) {
                 addRows(next.text, next.weight, wording.without(next.text.site()), trees);
             }
         }
         return trees.fit(text -> true, data.manifest(), settings.number("other-languages.offset"), wording.all());
     }
 
-    private WordingTraining.Scores fitWording(Predicate<String> languages) {
+    /** Returns the sites that results are reported on, which no part of the model may learn from. */
+    Set<String> testSites() {
+        return data.testSites();
+    }
+
+    private WordingTraining.Scores fitWording(Predicate<String> languages, Predicate<LanguageText> selected) {
         WordingTraining wording = new WordingTraining(settings);
         // The menus of whole pages would teach that every short phrase is boilerplate, including sub-headings.
         data.texts().stream()
-                .filter(text -> text.isScraped() && languages.test(text.language()))
+                .filter(text -> text.isScraped() && selected.test(text))
                 .forEach(text -> wording.addArticle(text.rows()));
         plainEnglish.forEach(text -> wording.addArticle(text.rows()));
         data.written().stream()

@@ -7,12 +7,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.io.internal.markup.PageBlocks;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
@@ -22,7 +26,9 @@ import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.WrittenTexts;
 import org.parasift.train.news.internal.segments.Attachments;
 import org.parasift.train.news.internal.segments.BrokenPages;
+import org.parasift.train.news.internal.segments.GroundTruth;
 import org.parasift.train.news.internal.segments.LabelledLines;
+import org.parasift.train.news.internal.segments.ScrapedPage;
 import org.parasift.train.news.internal.segments.SegmentData;
 
 /** Selects the texts that train the segmenter. None is from a site of the blind test set. */
@@ -38,10 +44,21 @@ final class SegmentDataReader {
 
     private static final int ATTACHMENTS = 5000;
 
+    /** The output of real scrapers for some of the {@link WebPages#FILES}. */
+    static final String SCRAPED = "html/scraped-dev.jsonl.xz";
+
+    /** The scrapers in that file that merge lines. Labels from ground truth do harm to text with correct lines. */
+    private static final Set<String> MERGING_SCRAPERS = Set.of("get_text", "get_text space", "p space");
+
     private SegmentDataReader() {}
 
     static SegmentData read(
-            Path folder, LabelFiles labels, NewsFolds folds, LanguageIdModel identifier, Settings settings)
+            Path folder,
+            LabelFiles labels,
+            NewsFolds folds,
+            LanguageIdModel identifier,
+            OtherLanguageTraining otherLanguages,
+            Settings settings)
             throws IOException {
         NewsData data = folds.data();
         RecentArticles recent = RecentArticles.read(folder, labels);
@@ -62,14 +79,20 @@ final class SegmentDataReader {
                 .filter(one ->
                         identifier.identify(String.join("\n", one.texts())).equals(LanguageDetector.ENGLISH))
                 .toList();
+        List<JsonNode> webPages = webPages(folder, recent.testSites());
         return new SegmentData(
                 articles(data.labelled()),
                 articles(pages),
                 unlabelled,
-                brokenPages(folder, recent.testSites()),
+                otherLanguages.texts().stream()
+                        .filter(OtherLanguageTraining.Text::isScraped)
+                        .map(text -> LabelledLines.of(text.rows()))
+                        .toList(),
+                scraped(folder, webPages, otherLanguages.testSites()),
+                brokenPages(webPages),
                 attachments(data.headlines(), settings),
                 representative,
-                folds::foldOfSite);
+                folds::foldOfAnySite);
     }
 
     private static List<LabelledLines> articles(List<Example> rows) {
@@ -97,14 +120,51 @@ final class SegmentDataReader {
                 && article.texts().stream().allMatch(text -> text.length() <= MAX_LINE_LENGTH);
     }
 
-    private static List<LabelledLines> brokenPages(Path folder, Set<String> testSites) throws IOException {
-        List<JsonNode> records = new ArrayList<>();
+    private static List<JsonNode> webPages(Path folder, Set<String> testSites) throws IOException {
+        List<JsonNode> pages = new ArrayList<>();
         for (String name : WebPages.FILES) {
-            JsonLines.read(folder.resolve(name), List.of(), new HashMap<>(), (page, line) -> records.add(page));
+            JsonLines.read(folder.resolve(name), List.of(), new HashMap<>(), (page, line) -> pages.add(page));
         }
-        return records.parallelStream()
-                .filter(page -> page.path("language").asText().equals(LanguageDetector.ENGLISH))
+        return pages.stream().filter(page -> !testSites.contains(site(page))).toList();
+    }
+
+    private static List<ScrapedPage> scraped(Path folder, List<JsonNode> pages, Set<String> testSites)
+            throws IOException {
+        Map<String, Map<String, String>> textsOfPage = new HashMap<>();
+        JsonLines.read(folder.resolve(SCRAPED), List.of("id", "scraper"), new HashMap<>(), (text, line) -> {
+            String scraper = text.path("scraper").asText();
+            if (MERGING_SCRAPERS.contains(scraper)) {
+                textsOfPage
+                        .computeIfAbsent(text.path("id").asText(), id -> new TreeMap<>())
+                        .put(scraper, text.path("text").asText());
+            }
+        });
+        return pages.parallelStream()
                 .filter(page -> !testSites.contains(site(page)))
+                .flatMap(page -> labelled(page, textsOfPage.get(page.path("id").asText())).stream())
+                .toList();
+    }
+
+    /** Labels a page's texts, given by scraper. A page without any is scraped with jsoup. */
+    private static List<ScrapedPage> labelled(JsonNode page, @Nullable Map<String, String> stored) {
+        Map<String, String> texts = stored != null
+                ? stored
+                : Map.of("jsoup", PageBlocks.onOneLine(page.path("html").asText()));
+        GroundTruth truth = new GroundTruth(page);
+        List<ScrapedPage> labelled = new ArrayList<>();
+        texts.forEach((scraper, text) -> truth.label(text)
+                .map(scrape -> new ScrapedPage(page.path("id").asText(), site(page), scraper, isEnglish(page), scrape))
+                .ifPresent(labelled::add));
+        return labelled;
+    }
+
+    private static boolean isEnglish(JsonNode page) {
+        return page.path("language").asText().equals(LanguageDetector.ENGLISH);
+    }
+
+    private static List<LabelledLines> brokenPages(List<JsonNode> pages) {
+        return pages.parallelStream()
+                .filter(SegmentDataReader::isEnglish)
                 .flatMap(page ->
                         BrokenPages.of(
                                 page.path("id").asText(),

@@ -246,7 +246,9 @@ public final class LayoutColumns {
         int distance = FAR;
         for (int p = 0; p < size; p++) {
             Line line = lines[p];
-            line.isCommentMarker = line.text.length() <= SHORT_LINE && COMMENT_MARKER.matches(line.text);
+            line.isCommentMarker = line.text.length() <= SHORT_LINE
+                    && COMMENT_MARKER.matches(line.text)
+                    && !(layout != null && layout.introducesQuotation(p));
             line.afterCommentMarker = distance;
             distance = line.isCommentMarker ? 1 : Math.min(FAR, distance + 1);
         }

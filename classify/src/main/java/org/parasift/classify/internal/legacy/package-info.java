@@ -3,7 +3,8 @@
  *
  * <p>For format versions 1 and 2, {@code LegacyLayout} finds the units of an article, {@code LineFormWeights} adjusts
  * the scores, and {@code TreeTopicPass} finds the topic. {@code StrictStorySentences}, {@code RecurringLines} and
- * {@code LegacyMarkup} serve models of releases up to 0.3.0. Stored models depend on their exact behaviour, so do not
+ * {@code LegacyMarkup} serve models of releases up to 0.3.0. {@code SegmentAnalyzer} divides the lines that a model of
+ * format version 5 has kept, with {@code LineDivider} and {@code PieceDecisions}. Stored models depend on their exact behaviour, so do not
  * change it. Only the classes that assemble a model use this package.
  */
 @NullMarked

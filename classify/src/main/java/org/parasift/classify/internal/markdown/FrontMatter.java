@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 /** Finds YAML or TOML metadata at the start of a text. */
 final class FrontMatter {
     private static final int DELIMITER_LENGTH = 3;
-    private static final Pattern KEY = Pattern.compile("[\"']?[A-Za-z_][\\w.-]*+[\"']?[ \\t]*+[:=]");
+    private static final Pattern KEY =
+            Pattern.compile("[\"']?[\\p{L}_][\\p{L}\\w.-]*+(?: [\\p{L}\\w]++)?+[\"']?[ \\t]*+[:=]");
 
     private FrontMatter() {}
 
@@ -17,6 +18,9 @@ final class FrontMatter {
         }
         int length = source.chars.length;
         int first = source.nextLine(source.lineEnd(start, length));
+        while (source.has(first, length, '#')) {
+            first = source.nextLine(source.lineEnd(first, length));
+        }
         if (!startsWithKey(source, first)) {
             return -1;
         }
@@ -24,7 +28,7 @@ final class FrontMatter {
         int at = first;
         while (at < length) {
             int end = source.lineEnd(at, length);
-            if (isDelimiter(source, at, delimiter)) {
+            if (isDelimiter(source, at, delimiter) || (delimiter.equals("---") && isDelimiter(source, at, "..."))) {
                 return end;
             }
             boolean blank = source.skipSpaces(at, end) == end;

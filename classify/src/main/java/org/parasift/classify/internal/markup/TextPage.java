@@ -25,8 +25,8 @@ public final class TextPage {
             int paragraph = layout.paragraphOf(line);
             if (paragraph == blocks.size()) {
                 LineForm form = LineForm.at(paragraph, layout.forms());
-                String tag =
-                        form == LineForm.HEADLINE ? "h1" : layout.isTable(paragraph) ? "td" : tag(source.text(line));
+                String other = layout.isSubheading(paragraph) ? "h2" : tag(source.text(line));
+                String tag = form == LineForm.HEADLINE ? "h1" : layout.isTable(paragraph) ? "td" : other;
                 elements.add(new PageTree.Element(0, tag, "", true));
                 String text = layout.article().text(paragraph);
                 int link = form == LineForm.LINKS ? 1 : 0;

@@ -35,7 +35,7 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
         }
     }
 
-    private void decide(Unit unit, boolean singleLine, Topic.Status topic) {
+    void decide(Unit unit, boolean singleLine, Topic.Status topic) {
         UnitPrediction prediction = unit.prediction;
         boolean byMarkup = prediction.scores().scorer().readsMarkup();
         int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());

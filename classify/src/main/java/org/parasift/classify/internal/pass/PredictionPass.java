@@ -13,8 +13,8 @@ public final class PredictionPass implements Pass {
         ArticleTopic topic = table.filteredTopic();
         for (int i = 0; i < table.size(); i++) {
             Unit unit = table.get(i);
-            unit.prediction.set(unit.scores, topic);
-            unit.basis = unit.scores.scorer().basis(i);
+            unit.prediction.set(unit.ownScores(), topic);
+            unit.basis = unit.ownScores().scorer().basis(i);
             if (unit.basis == Basis.UNKNOWN_LANGUAGE && unit.prediction.isDecidedByTopic()) {
                 unit.basis = Basis.SUBJECT;
             }

@@ -5,7 +5,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.PreparedText;
-import org.parasift.classify.internal.score.RepeatScorer;
+import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.PlaceColumns;
@@ -30,6 +30,9 @@ public final class RepeatPass implements Pass {
     /** The same for a copy of the first line, which is usually the headline. */
     private static final int MIN_HEADLINE_LENGTH = 20;
 
+    /** A probability of 0.98. Almost all such copies in the training data are labelled spam. */
+    private static final double LOG_ODDS = 4;
+
     private final PreparedText text;
     private final boolean cleansOtherLanguages;
     private final UnitScores scores;
@@ -46,7 +49,7 @@ public final class RepeatPass implements Pass {
         this.scores = new UnitScores(textScorer);
         OutputLayer outputLayer =
                 OutputLayer.logistic(textScorer.model().outputLayer().labels());
-        scores.compute(new RepeatScorer(outputLayer), 0);
+        scores.compute(new RuleScorer(outputLayer, "repetition:equal", LOG_ODDS), 0);
         this.candidate = new UnitPrediction(scores);
     }
 

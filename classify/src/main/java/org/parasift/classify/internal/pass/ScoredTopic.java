@@ -47,7 +47,30 @@ final class ScoredTopic implements ArticleTopic {
     void estimate(String newTitle, String newLanguage) {
         title = newTitle;
         language = newLanguage;
-        logit = scorer.logit(page, title, isStory, language);
+        set(scorer.logit(page, title, isStory, language));
+    }
+
+    /** Returns whether the probability is below 0.5. */
+    boolean isUnlikely() {
+        return logit < 0;
+    }
+
+    void setEvenOdds() {
+        set(0);
+    }
+
+    /** Scores the story that is selected now, and returns whether that has raised the estimate. */
+    boolean raiseTowardsEvenOdds() {
+        double other = Math.min(0, scorer.logit(page, title, isStory, language));
+        boolean isHigher = other > logit;
+        if (isHigher) {
+            set(other);
+        }
+        return isHigher;
+    }
+
+    private void set(double newLogit) {
+        logit = newLogit;
         status = classifier.status(logit);
     }
 

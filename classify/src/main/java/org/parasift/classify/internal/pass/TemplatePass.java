@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.pass;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
@@ -8,9 +9,13 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.template.TemplateKeys;
 import org.parasift.classify.internal.unit.ArticleTopic;
@@ -51,31 +56,77 @@ public final class TemplatePass implements Pass {
         String title = table.settings().title();
         keys.open(title, 0, title.length());
         long headline = keys.key(Match.WORDS);
-        int first = 0;
-        for (int end = 1; end <= table.lines(); end++) {
-            Unit unit = table.ofLine(first);
-            if (end == table.lines() || table.ofLine(end).index != unit.index) {
-                Template template = find(table, unit, article, first, end, headline);
-                if (template != null) {
-                    apply(template, unit);
-                }
-                first = end;
+        List<Span> spans = contentSpans(table, article);
+        for (int first = 0, end; first < spans.size(); first = end) {
+            Unit unit = table.get(spans.get(first).unit());
+            end = first + 1;
+            while (end < spans.size() && spans.get(end).unit() == unit.index) {
+                end++;
+            }
+            Template template = find(table, unit, article, spans.subList(first, end), headline);
+            if (template != null) {
+                apply(template, unit);
             }
         }
+        applyToDividedLines(table, article, spans, headline);
         keys.open("", 0, 0); // releases the text
     }
 
-    /** Returns a template that keeps any of the lines, or else the first of those that drop all of them, or null. */
-    private @Nullable Template find(UnitTable table, Unit unit, Article article, int first, int end, long headline) {
+    private static List<Span> contentSpans(UnitTable table, Article article) {
+        UnitLayout layout = table.layout();
+        if (layout != null) {
+            return layout.spans().stream()
+                    .filter(span -> span.role() == Role.CONTENT)
+                    .toList();
+        }
+        return article.paragraphs().stream()
+                .map(line -> span(line, table.ofLine(line.index())))
+                .toList();
+    }
+
+    private static Span span(Paragraph line, Unit unit) {
+        return new Span(line.index(), line.start(), line.end(), Role.CONTENT, unit.index);
+    }
+
+    /** Applies the template for a whole line to all its pieces, unless one of them continues on another line. */
+    private void applyToDividedLines(UnitTable table, Article article, List<Span> spans, long headline) {
+        for (int first = 0, end; first < spans.size(); first = end) {
+            Paragraph line = article.paragraphs().get(spans.get(first).line());
+            Unit best = table.get(spans.get(first).unit());
+            for (end = first + 1; end < spans.size() && spans.get(end).line() == line.index(); end++) {
+                best = Unit.moreLikeStory(best, table.get(spans.get(end).unit()));
+            }
+            if (end - first == 1 || continuesUnit(spans, first) || continuesUnit(spans, end)) {
+                continue;
+            }
+            Template template = find(table, best, article, List.of(span(line, best)), headline);
+            for (int i = first; template != null && i < end; i++) {
+                apply(template, table.get(spans.get(i).unit()));
+            }
+        }
+    }
+
+    private static boolean continuesUnit(List<Span> spans, int span) {
+        return span > 0
+                && span < spans.size()
+                && spans.get(span).unit() == spans.get(span - 1).unit();
+    }
+
+    /** Returns a template that keeps any of the spans, or else the first of those that drop all of them, or null. */
+    private @Nullable Template find(UnitTable table, Unit unit, Article article, List<Span> spans, long headline) {
         if (unit.decision == Decision.DROP && (unit.basis == Basis.SUBJECT || unit.basis == Basis.ERROR_PAGE)) {
             return null;
         }
         Template dropping = null;
         boolean allDropped = true;
-        for (int line = first; line < end; line++) {
-            Paragraph paragraph = article.paragraphs().get(line);
-            keys.open(article.text(), paragraph.start(), paragraph.end());
+        for (Span span : spans) {
+            keys.open(article.text(), span.start(), span.end());
             Template template = index.find(table.settings().site(), keys, score(unit));
+            if (template == null && spans.size() == 1 && hasSyntax(table, span)) {
+                String visible = Objects.requireNonNull(table.layout()).layout().text(unit.index);
+                keys.open(visible, 0, visible.length());
+                template = index.find(table.settings().site(), keys, score(unit));
+            }
             if (template != null && template.action() == Action.KEEP) {
                 return template;
             }
@@ -84,6 +135,14 @@ public final class TemplatePass implements Pass {
             dropping = dropping == null ? template : dropping;
         }
         return allDropped ? dropping : null;
+    }
+
+    /** Tests for a span that is all of its unit, but longer because of Markdown syntax. */
+    private static boolean hasSyntax(UnitTable table, Span span) {
+        UnitLayout layout = table.layout();
+        return layout != null
+                && layout.kind(span.unit()) == Piece.Kind.LINE
+                && table.get(span.unit()).length() < span.end() - span.start();
     }
 
     private void apply(Template template, Unit unit) {

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.pass;
 
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
@@ -8,6 +9,7 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.LanguageNeutralScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.topic.TopicScorer;
 import org.parasift.classify.internal.unit.ArticleTopic;
@@ -18,10 +20,21 @@ import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.Page;
 
-/** Estimates the topic of an article from its title and its story, which is the units that their own scores keep. */
+/**
+ * Estimates the topic of an article from its title and its story, which is the units that their own scores keep. An article
+ * whose story cannot be told from its surroundings gets up to even odds, which the default thresholds mark for review.
+ */
 public final class TopicPass implements Pass {
     /** A shorter text in another language may be identified, but says too little about its topic. */
     private static final int MIN_LENGTH = 100;
+
+    /** A unit is clearly story text if it has this length, and a lower spam probability than {@link #CLEAR_PROBABILITY}. */
+    private static final int CLEAR_LENGTH = 80;
+
+    private static final double CLEAR_PROBABILITY = 0.2;
+
+    /** The story stands out if clear units make up this fraction of it. */
+    private static final double DISTINCT = 0.75;
 
     private final TopicClassifier classifier;
     private final LanguageDetector detector;
@@ -49,6 +62,9 @@ public final class TopicPass implements Pass {
         String language = language(table, title);
         if (classifier.supports(language)) {
             topic.estimate(title, language);
+            if (topic.isUnlikely() && table.layout() != null && !table.isAllStory()) {
+                reviseIfIndistinct(table);
+            }
             table.setTopic(topic);
         } else {
             table.setTopic(ArticleTopic.NONE);
@@ -69,10 +85,36 @@ public final class TopicPass implements Pass {
     }
 
     private boolean isKept(Unit unit) {
-        ownPrediction.set(unit.scores, ArticleTopic.NONE);
+        ownPrediction.set(unit.ownScores(), ArticleTopic.NONE);
         // A threshold below 0.5 does not take text away from the topic model, except in the language-neutral model.
         boolean looksLikeSpam = ownPrediction.isSpam() || unit.scores.scorer() instanceof LanguageNeutralScorer;
         return !looksLikeSpam || policy.decide(ownPrediction.spamProbability()) != Decision.DROP;
+    }
+
+    /** Menus and teasers that were kept may have decided the topic, so the clear story gets a second estimate. */
+    private void reviseIfIndistinct(UnitTable table) {
+        BitSet doubtful = new BitSet();
+        long length = 0;
+        long clearLength = 0;
+        for (int i = story.nextSetBit(0); i >= 0; i = story.nextSetBit(i + 1)) {
+            Unit unit = table.get(i);
+            doubtful.set(i, unit.length() < CLEAR_LENGTH || unit.ownScores().probability() >= CLEAR_PROBABILITY);
+            length += unit.length();
+            clearLength += doubtful.get(i) ? 0 : unit.length();
+        }
+        if (clearLength == 0 && hasMergedParagraph(table)) {
+            topic.setEvenOdds();
+        } else if (clearLength > 0 && clearLength < DISTINCT * length) {
+            story.andNot(doubtful);
+            if (!topic.raiseTowardsEvenOdds()) {
+                story.or(doubtful);
+            }
+        }
+    }
+
+    private static boolean hasMergedParagraph(UnitTable table) {
+        return Objects.requireNonNull(table.layout()).pieces().stream()
+                .anyMatch(piece -> piece.kind() == Piece.Kind.FLATTENED || piece.kind() == Piece.Kind.SENTENCE);
     }
 
     private String language(UnitTable table, String title) {

@@ -4,15 +4,17 @@
  * <p>They run in this order:
  *
  * <ol>
- *   <li>{@code LayoutPass} or {@code LinePass}
+ *   <li>{@code UnitLayoutPass}; for other models, {@code LayoutPass} or {@code LinePass}
  *   <li>{@code LanguagePass}
  *   <li>{@code ScoringPass}
+ *   <li>{@code PiecePass}
  *   <li>{@code TopicPass}
  *   <li>{@code PredictionPass}
  *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code StorySentencePass},
  *       {@code LongParagraphPass}, {@code EnglishParagraphPass} and {@code RepeatPass}
  *   <li>{@code DecisionPass}
  *   <li>{@code TemplatePass}
+ *   <li>{@code LineResultPass}
  * </ol>
  */
 @NullMarked

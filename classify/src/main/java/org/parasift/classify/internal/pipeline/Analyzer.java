@@ -6,13 +6,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.pass.PieceDecisions;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segmenter.LineDivider;
+import org.parasift.classify.internal.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.unit.ArticleSettings;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.ScoredSegment;
+import org.parasift.classify.internal.unit.SegmentFinder;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
@@ -27,7 +28,7 @@ public final class Analyzer implements ArticleAnalyzer {
     private final Optional<EnglishCheck> englishCheck;
     private final UnitTable textTable;
     private final UnitTable pageTable;
-    private final Optional<SegmentAnalyzer> segmentAnalyzer;
+    private final Optional<SegmentFinder> segmentFinder;
 
     /** The article in {@link #textTable} or the page in {@link #pageTable}, or null if nothing is cached. */
     private @Nullable Object cached;
@@ -43,11 +44,7 @@ public final class Analyzer implements ArticleAnalyzer {
         this.textTable =
                 new UnitTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
         this.pageTable = new UnitTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
-        this.segmentAnalyzer = model.segmenter()
-                .map(segmenter -> new SegmentAnalyzer(
-                        new LineDivider(segmenter.gaps(), segmenter.margins(), englishCheck.orElseThrow()),
-                        new PieceDecisions(segmenter, model.policy(), scorer),
-                        () -> new Analyzer(generation, model)));
+        this.segmentFinder = generation.segmentFinder(model, scorer, () -> new Analyzer(generation, model));
     }
 
     @Override
@@ -78,18 +75,18 @@ public final class Analyzer implements ArticleAnalyzer {
     @SuppressWarnings("ReferenceEquality") // there are only two tables
     public List<ScoredSegment> segments(UnitTable table) {
         Article article = Objects.requireNonNull(table.source());
-        if (segmentAnalyzer.isEmpty() || table == pageTable) {
+        if (segmentFinder.isEmpty() || table == pageTable) {
             return ScoredSegment.wholeLines(article, table);
         }
         if (segments == null) {
-            segments = segmentAnalyzer.get().analyze(article, table);
+            segments = segmentFinder.get().segments(article, table);
         }
         return segments;
     }
 
     /** Returns an article with the line breaks that its flattened lines lack, without classifying it. */
     public Article restoreLineBreaks(Article article) {
-        return segmentAnalyzer.map(own -> own.restoreLineBreaks(article)).orElse(article);
+        return segmentFinder.map(own -> own.restoreLineBreaks(article)).orElse(article);
     }
 
     /** Classifies the blocks of a web page. The table has the topic even if the filter is off. */
@@ -124,7 +121,7 @@ public final class Analyzer implements ArticleAnalyzer {
     public void release() {
         discard();
         textTable.reset(ArticleSettings.DEFAULT);
-        segmentAnalyzer.ifPresent(SegmentAnalyzer::release);
+        segmentFinder.ifPresent(SegmentFinder::release);
     }
 
     /** Most stories are read only for their topic, which saves running the text model. */
@@ -165,7 +162,15 @@ public final class Analyzer implements ArticleAnalyzer {
             table.score(scorer);
         };
         Passes unrescored = new Passes(
-                passes.layout(), passes.language(), scoring, passes.topic(), List.of(), Pass.SKIP, Pass.SKIP);
+                passes.layout(),
+                passes.language(),
+                scoring,
+                Pass.SKIP,
+                passes.topic(),
+                List.of(),
+                Pass.SKIP,
+                Pass.SKIP,
+                Pass.SKIP);
         return analyzeOpenText(unrescored, ArticleSettings.DEFAULT)
                 .get(0)
                 .prediction

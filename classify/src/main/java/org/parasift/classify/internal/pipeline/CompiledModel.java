@@ -42,6 +42,11 @@ public record CompiledModel(
         return !omittedRules.contains(rule);
     }
 
+    /** Returns whether lines are divided before they are scored, as from format version 6. */
+    boolean dividesFirst() {
+        return segmenter.filter(Segmenter::dividesFirst).isPresent();
+    }
+
     /** Returns whether the paragraph trees score the topic, as in format versions 1 and 2. */
     boolean hasTreeTopic() {
         return filtersTopic && topic.isEmpty();

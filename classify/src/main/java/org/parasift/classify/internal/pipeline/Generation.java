@@ -3,13 +3,17 @@ package org.parasift.classify.internal.pipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Link;
 import org.parasift.classify.internal.columns.LayoutColumns;
+import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LearnedDetector;
+import org.parasift.classify.internal.layout.UnitReader;
 import org.parasift.classify.internal.legacy.LegacyLayout;
 import org.parasift.classify.internal.legacy.LineFormWeights;
 import org.parasift.classify.internal.legacy.RecurringLines;
+import org.parasift.classify.internal.legacy.SegmentAnalyzer;
 import org.parasift.classify.internal.legacy.TreeTopicPass;
 import org.parasift.classify.internal.pass.DecisionPass;
 import org.parasift.classify.internal.pass.EnglishParagraphPass;
@@ -18,12 +22,15 @@ import org.parasift.classify.internal.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pass.LanguagePass;
 import org.parasift.classify.internal.pass.LayoutPass;
 import org.parasift.classify.internal.pass.LinePass;
+import org.parasift.classify.internal.pass.LineResultPass;
 import org.parasift.classify.internal.pass.LongParagraphPass;
+import org.parasift.classify.internal.pass.PiecePass;
 import org.parasift.classify.internal.pass.RepeatPass;
 import org.parasift.classify.internal.pass.ScoringPass;
 import org.parasift.classify.internal.pass.StorySentencePass;
 import org.parasift.classify.internal.pass.TemplatePass;
 import org.parasift.classify.internal.pass.TopicPass;
+import org.parasift.classify.internal.pass.UnitLayoutPass;
 import org.parasift.classify.internal.score.ContextScorer;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.PreparedText;
@@ -37,7 +44,9 @@ import org.parasift.classify.internal.text.JoiningRules;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineJoiner;
 import org.parasift.classify.internal.text.PlaceColumns;
+import org.parasift.classify.internal.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.SegmentFinder;
 
 /**
  * Selects the passes and score adjustments for each kind of model. A stored model must keep its predictions, so add a
@@ -88,17 +97,38 @@ public enum Generation {
 
     /** Creates the passes that classify the text of a scorer. */
     Passes passes(CompiledModel model, TextModelScorer scorer) {
+        Optional<Segmenter> segmenter = model.segmenter().filter(Segmenter::dividesFirst);
+        DecisionPass decision =
+                new DecisionPass(model.policy(), model.topicPolicy(), hasLayout() && model.uses(FixedRule.SINGLE_LINE));
         return new Passes(
                 layout(model, scorer.text()),
                 language(model, scorer.text()),
                 new ScoringPass(scorer, model.languageNeutral(), model.language()),
+                segmenter.isPresent() ? new PiecePass(segmenter.get(), scorer) : Pass.SKIP,
                 topic(model, scorer),
                 rescoring(model, scorer),
-                new DecisionPass(model.policy(), model.topicPolicy(), hasLayout() && model.uses(FixedRule.SINGLE_LINE)),
-                templates(model, scorer));
+                decision,
+                templates(model, scorer),
+                segmenter.isPresent() ? new LineResultPass(scorer, decision) : Pass.SKIP);
+    }
+
+    /** Creates the finder for a model with a segmenter. Those of format version 5 need a second analyzer. */
+    Optional<SegmentFinder> segmentFinder(
+            CompiledModel model, TextModelScorer scorer, Supplier<ArticleAnalyzer> newAnalyzer) {
+        return model.segmenter()
+                .map(segmenter -> segmenter.dividesFirst()
+                        ? new UnitSegments(new UnitReader(segmenter, englishCheck(model)))
+                        : new SegmentAnalyzer(segmenter, englishCheck(model), model.policy(), scorer, newAnalyzer));
+    }
+
+    private static EnglishCheck englishCheck(CompiledModel model) {
+        return model.language().orElseThrow().englishCheck();
     }
 
     private Pass layout(CompiledModel model, PreparedText text) {
+        if (model.dividesFirst()) {
+            return new UnitLayoutPass(text, new UnitReader(model.segmenter().orElseThrow(), englishCheck(model)));
+        }
         return switch (this) {
             case GENERAL -> new LinePass(text);
             case NEWS_1 -> new LayoutPass(text, LegacyLayout::ofPlainText);
@@ -115,10 +145,7 @@ public enum Generation {
             return JoiningRules.INSTANCE;
         }
         Segmenter segmenter = model.segmenter().get();
-        return new LearnedJoiner(
-                segmenter.gaps(),
-                segmenter.joins()::score,
-                model.language().orElseThrow().englishCheck());
+        return new LearnedJoiner(segmenter.gaps(), segmenter.joins()::score, englishCheck(model));
     }
 
     private static Pass language(CompiledModel model, PreparedText text) {

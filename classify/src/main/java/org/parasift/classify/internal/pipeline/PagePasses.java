@@ -7,6 +7,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.classify.internal.weights.Logistic;
@@ -24,10 +25,12 @@ record PagePasses(ScoredPage page, PageStory story, UnitTable storyTable) {
                 table -> table.addParagraphs(page.article()),
                 this::copyLanguage,
                 table -> table.score(page.scorer()),
+                Pass.SKIP,
                 this::copyTopic,
                 List.of(this::rescoreUnmarkedBlocks, this::rescoreErrorPage),
                 text.decision(),
-                text.templates());
+                text.templates(),
+                Pass.SKIP);
     }
 
     private void copyLanguage(UnitTable table) {

@@ -12,13 +12,23 @@ import org.parasift.classify.internal.unit.UnitTable;
  * @param layout adds the rows
  * @param language records the article's language
  * @param scoring gives each unit its own scores
+ * @param pieces corrects the scores of the pieces of divided paragraphs
  * @param topic records the article's topic
  * @param rescoring revises predictions, in order
  * @param decision keeps, drops or marks each unit for review
  * @param templates overrides the decisions on lines that recur on the site
+ * @param lines derives the results of lines from those of their units
  */
 record Passes(
-        Pass layout, Pass language, Pass scoring, Pass topic, List<Pass> rescoring, Pass decision, Pass templates) {
+        Pass layout,
+        Pass language,
+        Pass scoring,
+        Pass pieces,
+        Pass topic,
+        List<Pass> rescoring,
+        Pass decision,
+        Pass templates,
+        Pass lines) {
     private static final Pass PREDICTION = new PredictionPass();
 
     /** Fills a table. If only its topic filter has been switched since the last run, the scores and topic are reused. */
@@ -27,6 +37,7 @@ record Passes(
             layout.run(table);
             language.run(table);
             scoring.run(table);
+            pieces.run(table);
         }
         if (table.filtersTopic()) {
             findTopic(table);
@@ -37,6 +48,7 @@ record Passes(
         }
         decision.run(table);
         templates.run(table);
+        lines.run(table);
     }
 
     /** Records the topic of an article without boilerplate, which needs no scores. */

@@ -9,7 +9,8 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.pass.PieceDecisions;
+import org.parasift.classify.internal.pass.PieceScorer;
+import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.unit.UnitPrediction;
 
@@ -22,7 +23,7 @@ public final class RemovalReasons {
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
     private static final double NOTABLE = 0.5;
 
-    private static final Set<String> UNINFORMATIVE = Set.of("bias", PieceDecisions.ADJUSTMENT);
+    private static final Set<String> UNINFORMATIVE = Set.of("bias", PieceScorer.ADJUSTMENT);
 
     private RemovalReasons() {}
 
@@ -128,6 +129,8 @@ public final class RemovalReasons {
         return switch (feature) {
             case "markdown:links" -> "contains only links";
             case "database:field" -> "press database field";
+            case RuleScorer.SCRAPER_FIELD -> "header added by the scraper";
+            case RuleScorer.FILLER -> "filler text";
             case "line:related", "line:below-related", "line:pointer", "cues:more", "cues:more-share" ->
                 "link to other stories";
             case "line:credit", "shape:credit", "cues:credit", "cues:credit-share" -> "image or source credit";

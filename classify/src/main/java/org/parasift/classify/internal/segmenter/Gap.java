@@ -12,10 +12,10 @@ public record Gap(float lineBreak, float opens, float closes) {
     public static final Gap LINE_END = new Gap(20, -20, -20);
 
     /** The neutral element of {@link #max}. */
-    static final Gap NONE = new Gap(-20, -20, -20);
+    public static final Gap NONE = new Gap(-20, -20, -20);
 
     /** Returns the greater of each score. */
-    Gap max(Gap other) {
+    public Gap max(Gap other) {
         return new Gap(
                 Math.max(lineBreak, other.lineBreak), Math.max(opens, other.opens), Math.max(closes, other.closes));
     }

@@ -19,8 +19,8 @@ public final class GapFeatures {
 
     private GapFeatures() {}
 
-    /** Writes the keys of the gap before a word other than the first. */
-    public static void keys(Words words, int word, long[] keys) {
+    /** Writes the keys of the gap before a word other than the first. Languages other than English share a set of their own. */
+    public static void keys(Words words, int word, boolean otherLanguage, long[] keys) {
         long before = words.hash(word - 1);
         long after = words.hash(word);
         long shapeBefore = words.shape(word - 1);
@@ -59,6 +59,9 @@ public final class GapFeatures {
         long spacing = 3L * words.unusualSpacing() + spaces;
         keys[20] = key(20, spacing, words.endsSentence(word - 1) ? 1 : 0);
         keys[21] = key(21, spacing, shapes);
+        for (int i = 0; otherLanguage && i < COUNT; i++) {
+            keys[i] = mix(keys[i], SEED);
+        }
     }
 
     private static long key(int feature, long first, long second) {

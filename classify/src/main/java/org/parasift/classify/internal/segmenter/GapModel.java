@@ -49,16 +49,21 @@ public final class GapModel {
         private final Supplier<LinearWeights> source;
         private final long[] keys = new long[GapFeatures.COUNT];
         private final long[] rows = new long[GapFeatures.COUNT];
-        final Words words = new Words();
+        private final Words words = new Words();
 
         private Scorer(Supplier<LinearWeights> source) {
             this.source = source;
         }
 
-        /** Scores the gap before one of the {@link #words}. */
-        Gap before(int word) {
+        /** Returns the words whose gaps are scored. The caller opens them. */
+        public Words words() {
+            return words;
+        }
+
+        /** Scores the gap before one of the {@link #words}, in English or in another language. */
+        public Gap before(int word, boolean otherLanguage) {
             LinearWeights weights = source.get();
-            GapFeatures.keys(words, word, keys);
+            GapFeatures.keys(words, word, otherLanguage, keys);
             double lineBreak = 0;
             double opens = 0;
             double closes = 0;
@@ -80,7 +85,7 @@ public final class GapModel {
             words.open(both, 0, both.length());
             for (int word = 1; word < words.size(); word++) {
                 if (words.start(word) > first.length()) {
-                    return before(word);
+                    return before(word, false);
                 }
             }
             return Gap.LINE_END;

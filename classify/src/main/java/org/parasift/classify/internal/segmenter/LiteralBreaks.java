@@ -11,7 +11,7 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /** Finds line breaks that an export has spelled out: a backslash and an n, or {@code NEWLINE_CHAR}. */
-final class LiteralBreaks {
+public final class LiteralBreaks {
     private static final String WORD = "NEWLINE_CHAR";
 
     /** Also matches a Windows line end, and backslashes that were escaped once more. */
@@ -19,8 +19,41 @@ final class LiteralBreaks {
 
     private LiteralBreaks() {}
 
+    /** Returns an article with real line breaks in place of the markers, and the same offsets; itself if it has none. */
+    public static Article replace(Article article) {
+        List<Piece> pieces = pieces(article, line -> true);
+        if (pieces.size() <= article.paragraphs().size()) {
+            return article;
+        }
+        String text = article.text();
+        List<Paragraph> lines = new ArrayList<>(pieces.size());
+        StringBuilder replaced = new StringBuilder(text.length());
+        int block = 0;
+        for (int i = 0; i < pieces.size(); i++) {
+            Piece piece = pieces.get(i);
+            String between = text.substring(replaced.length(), piece.start());
+            if (i > 0) {
+                int previous = pieces.get(i - 1).line();
+                boolean blank = previous == piece.line()
+                        ? isBlankLine(text, replaced.length(), piece.start())
+                        : article.paragraphs().get(previous).block()
+                                != article.paragraphs().get(piece.line()).block();
+                block += blank ? 1 : 0;
+            }
+            replaced.append(withRealBreaks(between)).append(text, piece.start(), piece.end());
+            lines.add(new Paragraph(i, block, piece.start(), piece.end()));
+        }
+        replaced.append(withRealBreaks(text.substring(replaced.length())));
+        return new Article(article.id(), replaced.toString(), lines);
+    }
+
+    private static String withRealBreaks(String text) {
+        return MARKER.matcher(text)
+                .replaceAll(marker -> " ".repeat(marker.group().length() - 1) + "\n");
+    }
+
     /** Returns the pieces of an article whose selected lines are divided at their markers; none if it has no markers. */
-    static List<Piece> pieces(Article article, IntPredicate selected) {
+    public static List<Piece> pieces(Article article, IntPredicate selected) {
         if (!areUsedIn(article)) {
             return List.of();
         }
@@ -63,7 +96,7 @@ final class LiteralBreaks {
     }
 
     /** Returns whether the text between two pieces stands for a blank line. */
-    static boolean isBlankLine(String text, int from, int to) {
+    public static boolean isBlankLine(String text, int from, int to) {
         return to - from > 2 && MARKER.matcher(text).region(from, to).results().count() > 1;
     }
 

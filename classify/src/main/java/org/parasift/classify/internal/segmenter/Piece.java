@@ -5,8 +5,8 @@ import org.parasift.text.Paragraph;
 /**
  * A part of a line, or a line that is not divided.
  *
- * @param line the index of the line in the article
- * @param start the offset in the article's text
+ * @param line the index of the line or paragraph in the article
+ * @param start the offset in the text that was divided
  * @param end the end offset, exclusive
  * @param kind why the line was divided here
  * @param before the gap before the piece
@@ -22,19 +22,24 @@ public record Piece(int line, int start, int end, Kind kind, Gap before, Gap ins
         LITERAL,
         /** A part of a line that is long enough to hold several paragraphs. */
         FLATTENED,
-        /** A sentence of such a line in a language other than English. */
+        /** A part of such a line in a language other than English. */
         SENTENCE,
         /** A part of a shorter line that seems to have boilerplate attached. */
         ATTACHED
     }
 
     /** Returns the piece for a line that is not divided. */
-    static Piece of(Paragraph line) {
+    public static Piece of(Paragraph line) {
         return unscored(line.index(), line.start(), line.end(), Kind.LINE);
     }
 
+    /** Returns the piece for a paragraph that is not divided, with offsets in its own text. */
+    public static Piece whole(int paragraph, int length) {
+        return unscored(paragraph, 0, length, Kind.LINE);
+    }
+
     /** Returns a piece whose boundaries do not come from the gap model. */
-    static Piece unscored(int line, int start, int end, Kind kind) {
+    public static Piece unscored(int line, int start, int end, Kind kind) {
         return new Piece(line, start, end, kind, Gap.LINE_END, Gap.NONE, Gap.LINE_END);
     }
 

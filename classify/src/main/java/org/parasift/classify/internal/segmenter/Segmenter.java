@@ -14,7 +14,8 @@ import org.parasift.classify.internal.tree.Ensemble;
  *
  * @param gaps scores the gaps between words
  * @param joins gives the log-odds that a line break lies inside a paragraph, from {@link JoinFeatures}
- * @param pieces gives the log-odds that a piece is boilerplate, from {@link PieceFeatures}
+ * @param pieces gives the log-odds that a piece is boilerplate, from {@link PieceColumns}. The models of format version 5
+ *     have other columns.
  */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble pieces, Thresholds thresholds) {
@@ -52,22 +53,34 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
             }
         }
 
+        /** Returns what to add to the log-odds of a piece, so that the threshold for lines drops it from its own. */
+        public double offset(Piece.Kind kind) {
+            double own =
+                    kind == Piece.Kind.ATTACHED ? attached : kind == Piece.Kind.SENTENCE ? otherLanguage : flattened;
+            return PieceColumns.logOdds(line) - PieceColumns.logOdds(own);
+        }
+
         /** Moves one of the thresholds as far, in log-odds, as a user has moved the one for lines. */
         public double moved(double threshold, double lineThreshold) {
             if (lineThreshold == line) {
                 return threshold;
             }
-            double shift = PieceFeatures.logOdds(lineThreshold) - PieceFeatures.logOdds(line);
-            return 1 / (1 + StrictMath.exp(-PieceFeatures.logOdds(threshold) - shift));
+            double shift = PieceColumns.logOdds(lineThreshold) - PieceColumns.logOdds(line);
+            return 1 / (1 + StrictMath.exp(-PieceColumns.logOdds(threshold) - shift));
         }
     }
 
     public Segmenter {
         requireColumns(joins, JoinFeatures.NAMES);
-        requireColumns(pieces, PieceFeatures.NAMES);
     }
 
-    private static void requireColumns(Ensemble trees, List<String> expected) {
+    /** Returns whether lines are divided before they are scored. The models of format version 5 divide them afterwards. */
+    public boolean dividesFirst() {
+        return pieces.columns().equals(PieceColumns.NAMES);
+    }
+
+    /** Throws {@link IllegalArgumentException} unless some trees have one output and the expected columns. */
+    public static void requireColumns(Ensemble trees, List<String> expected) {
         if (!trees.columns().equals(expected) || trees.outputs() != 1) {
             throw new IllegalArgumentException("segmenter trees with " + trees.outputs() + " outputs and the columns "
                     + trees.columns() + " (expected 1 output and " + expected + ")");

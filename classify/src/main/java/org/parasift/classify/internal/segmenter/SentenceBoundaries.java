@@ -26,7 +26,7 @@ public final class SentenceBoundaries {
     }
 
     /** Returns whether that punctuation also does not belong to an abbreviation. */
-    static boolean endsSentence(String text, int end) {
+    public static boolean endsSentence(String text, int end) {
         if (!isTerminated(text, end)) {
             return false;
         }
@@ -54,6 +54,15 @@ public final class SentenceBoundaries {
         int before = findQuote(text, end - 1, -1);
         int after = findQuote(text, nextStart, 1);
         return before >= 0 && after >= 0 && isOpening(text, before) && !isOpening(text, after) && after > nextStart;
+    }
+
+    /** Returns whether a gap lies in quoted speech: a mark has opened it, and a later one closes or continues it. */
+    static boolean isInSpeech(String text, int end, int nextStart) {
+        int before = findQuote(text, end - 1, -1);
+        return before >= 0
+                && text.charAt(before) != '”'
+                && isOpening(text, before)
+                && findQuote(text, nextStart, 1) > nextStart;
     }
 
     /** Returns the offset of the nearest quotation mark in one direction within the line, or -1. */

@@ -197,13 +197,18 @@ public final class Words {
         return marks.indexOf(text.charAt(last)) >= 0;
     }
 
+    /** Returns whether a character ends a sentence, in any script. */
+    public static boolean isTerminator(char c) {
+        return TERMINATORS.indexOf(c) >= 0;
+    }
+
     /** Returns the number of words. */
     public int size() {
         return size;
     }
 
     /** Returns whether the range contains a line feed or a carriage return. */
-    boolean hasLineBreak() {
+    public boolean hasLineBreak() {
         return hasLineBreak;
     }
 
@@ -254,7 +259,7 @@ public final class Words {
     }
 
     /** Returns whether a word starts with a small letter. */
-    boolean isLowerCase(int word) {
+    public boolean isLowerCase(int word) {
         return Chars.isLower(text.charAt(starts[word]));
     }
 

@@ -4,7 +4,7 @@
  *
  * <p>Start with {@code Segmenter}, which holds the trained parts. {@code Words} and {@code GapFeatures} describe the gap
  * between two words, and {@code GapModel} scores it. {@code LearnedJoiner} uses these scores to join broken lines, and
- * {@code LineDivider} to cut lines into the pieces of a {@code DividedArticle}. {@code PieceFeatures} are the inputs of
+ * {@code ParagraphDivider} to cut merged paragraphs into {@code Piece}s. {@code PieceColumns} are the inputs of
  * the trees that decide which pieces are boilerplate.
  */
 @NullMarked

@@ -18,6 +18,17 @@ public final class Layout {
     private final int[] lineCounts;
     private final boolean[] isTable;
 
+    /** One per paragraph, or none if the layout was not made {@linkplain #ofUnits from units}. */
+    private final List<Traits> traits;
+
+    /**
+     * What the source of a unit shows about it.
+     *
+     * @param lines the number of lines in its paragraph
+     * @param introducesQuotation whether it attributes a quotation, although it looks like the start of a comment
+     */
+    public record Traits(int lines, boolean isTable, boolean isSubheading, boolean introducesQuotation) {}
+
     /** Analyzes an article whose paragraphs are its lines, and joins them by the {@link JoiningRules}. */
     public Layout(Article source) {
         this(source, JoiningRules.INSTANCE);
@@ -43,6 +54,7 @@ public final class Layout {
         article = count == paragraphOf.length ? plain : MarkdownText.plain(marked);
         texts = count == paragraphOf.length ? groups.lines : TextLines.texts(article);
         forms = LineForms.of(marked, texts, article == source);
+        traits = List.of();
     }
 
     /** Describes an article without tables whose lines are already joined, given the paragraph of each line. */
@@ -54,6 +66,28 @@ public final class Layout {
         lineCounts = new int[paragraphOf.length];
         isTable = new boolean[paragraphOf.length];
         paragraphs.forEach(paragraph -> lineCounts[paragraph]++);
+        traits = List.of();
+    }
+
+    /** Describes an article whose paragraphs are finished units. Each also counts as one of its {@link #lines}. */
+    public static Layout ofUnits(
+            Article article, List<String> texts, Map<Integer, LineForm> markdownForms, List<Traits> traits) {
+        return new Layout(article, texts.toArray(String[]::new), markdownForms, traits);
+    }
+
+    private Layout(Article article, String[] texts, Map<Integer, LineForm> markdownForms, List<Traits> traits) {
+        this.article = article;
+        this.texts = texts;
+        this.forms = LineForms.of(texts, markdownForms);
+        this.traits = traits;
+        paragraphOf = new int[texts.length];
+        lineCounts = new int[texts.length];
+        isTable = new boolean[texts.length];
+        for (int p = 0; p < texts.length; p++) {
+            paragraphOf[p] = p;
+            lineCounts[p] = traits.get(p).lines;
+            isTable[p] = traits.get(p).isTable;
+        }
     }
 
     /** Composes accents and removes invisible characters, so that they affect neither patterns nor lengths. */
@@ -113,6 +147,7 @@ public final class Layout {
         this.paragraphOf = other.paragraphOf;
         this.lineCounts = other.lineCounts;
         this.isTable = other.isTable;
+        this.traits = other.traits;
     }
 
     /** Returns the same layout with other text for each paragraph. */
@@ -160,5 +195,15 @@ public final class Layout {
     /** Returns whether a paragraph consists of table rows. */
     public boolean isTable(int paragraph) {
         return isTable[paragraph];
+    }
+
+    /** Returns whether a unit is known to be a Markdown heading below level one. */
+    public boolean isSubheading(int paragraph) {
+        return !traits.isEmpty() && traits.get(paragraph).isSubheading;
+    }
+
+    /** Returns whether a unit is known to attribute a quotation, as {@code The minister wrote:} does. */
+    public boolean introducesQuotation(int paragraph) {
+        return !traits.isEmpty() && traits.get(paragraph).introducesQuotation;
     }
 }

@@ -90,6 +90,16 @@ public final class LineForms {
         return found.forms;
     }
 
+    /** Returns the forms of normalized texts, given those that their Markdown syntax shows. */
+    static Map<Integer, LineForm> of(String[] plain, Map<Integer, LineForm> markdown) {
+        LineForms found = new LineForms(plain, true);
+        found.addLines();
+        found.forms.putAll(markdown);
+        found.addFields();
+        found.addDates();
+        return found.forms;
+    }
+
     private void addLines() {
         boolean afterProse = false; // before any prose a line may be the headline of the story
         int below = 0;

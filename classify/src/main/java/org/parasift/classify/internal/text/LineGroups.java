@@ -12,7 +12,7 @@ import org.parasift.text.Article;
  * Finds the lines that form one paragraph: tables, headings with their underline, and whatever a {@link LineJoiner} joins.
  * A paragraph continues across the page number and running header of a PDF.
  */
-final class LineGroups {
+public final class LineGroups {
     private static final Pattern UNDERLINE = Pattern.compile("={3,}+|-{3,}+");
     private static final Pattern PAGE_NUMBER =
             Pattern.compile("(?i)page \\d{1,4}( ?(of|/) ?\\d{1,4})?|[-–] ?\\d{1,4} ?[-–]");
@@ -36,10 +36,17 @@ final class LineGroups {
     final String[] lines;
 
     private final Article plain;
+    private final IntPredicate isWhole;
 
     /** Groups the lines of an article, which is given with and without its Markdown syntax. */
     LineGroups(Article marked, Article plain, LineJoiner joiner) {
+        this(marked, plain, joiner, line -> false);
+    }
+
+    /** Does the same, but never joins the lines that the caller knows to be whole. */
+    public LineGroups(Article marked, Article plain, LineJoiner joiner, IntPredicate isWhole) {
         this.plain = plain;
+        this.isWhole = isWhole;
         lines = TextLines.texts(plain);
         first = IntStream.range(0, lines.length).toArray();
         isRow = new boolean[lines.length];
@@ -49,14 +56,25 @@ final class LineGroups {
         joinSentences(marked, joiner);
     }
 
+    /** Returns the first line of a line's paragraph. */
+    public int first(int line) {
+        return first[line];
+    }
+
+    /** Returns whether a line is a table row. */
+    public boolean isRow(int line) {
+        return isRow[line];
+    }
+
     private void joinTables() {
         int start = 0;
         while (start < lines.length) {
-            int borders = borders(lines[start]);
+            int borders = isWhole.test(start) ? 0 : borders(lines[start]);
             boolean framed = borders > 1 && lines[start].startsWith("|");
             int end = start + 1;
             while (borders > 0
                     && end < lines.length
+                    && !isWhole.test(end)
                     && (framed ? lines[end].startsWith("|") : borders(lines[end]) == borders)) {
                 end++;
             }
@@ -102,6 +120,7 @@ final class LineGroups {
                     && isOneBlock(i - 1, i)
                     && above.length() <= LONGEST_HEADING
                     && !isRow[i - 1]
+                    && !isWhole.test(i - 1)
                     && above.chars().anyMatch(Character::isLetter)) {
                 heading[i - 1] = lines[i].startsWith("=") ? 1 : 2;
                 heading[i] = -1;
@@ -147,7 +166,7 @@ final class LineGroups {
 
     private void joinSentences(Article marked, LineJoiner joiner) {
         int[] text = withoutPageBreaks();
-        IntPredicate isFixed = line -> isRow[line] || heading[line] != 0;
+        IntPredicate isFixed = line -> isRow[line] || heading[line] != 0 || isWhole.test(line);
         boolean[] continues = joiner.continuations(new TextLines(marked, plain, lines, text, isFixed));
         for (int k = 0; k + 1 < text.length; k++) {
             if (continues[k]) {

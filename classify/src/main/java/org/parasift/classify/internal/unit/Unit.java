@@ -1,11 +1,13 @@
 package org.parasift.classify.internal.unit;
 
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
+import org.parasift.classify.internal.score.TextModelScorer;
 
 /**
  * One row of a {@link UnitTable}: text that is scored as a whole. It is usually a line, and sometimes
- * several joined lines or a block of a web page. The fields are the columns that the passes fill, in their order.
+ * several joined lines, a piece of a line or a block of a web page. The fields are the columns that the passes fill, in their order.
  */
 public final class Unit {
     /** The position of this row, and of the unit among the paragraphs of the prepared text. */
@@ -22,6 +24,9 @@ public final class Unit {
 
     /** The unit's own scores. They depend neither on the topic nor on rescoring. */
     public final UnitScores scores;
+
+    /** The scores that replace {@link #scores} for a piece of a divided paragraph; otherwise null. */
+    public @Nullable UnitScores pieceScores;
 
     /** The current prediction, which a rescoring pass may base on other scores. */
     public final UnitPrediction prediction;
@@ -41,6 +46,28 @@ public final class Unit {
         this.prediction = new UnitPrediction(scores, labels);
     }
 
+    /** Creates a unit for lines that are not part of the scored text. */
+    public static Unit outsideTable(TextModelScorer scorer) {
+        return new Unit(
+                -1,
+                new UnitScores(scorer),
+                scorer.model().outputLayer().labels().size());
+    }
+
+    /** Returns the unit that is not dropped, or else the one with the lower spam probability, or else the first. */
+    public static Unit moreLikeStory(Unit first, Unit second) {
+        boolean firstIsDropped = first.decision == Decision.DROP;
+        if (firstIsDropped != (second.decision == Decision.DROP)) {
+            return firstIsDropped ? second : first;
+        }
+        return second.prediction.spamProbability() < first.prediction.spamProbability() ? second : first;
+    }
+
+    /** Returns the scores that the prediction starts from. */
+    public UnitScores ownScores() {
+        return pieceScores == null ? scores : pieceScores;
+    }
+
     /** Returns the number of characters. */
     public int length() {
         return end - start;
@@ -48,7 +75,8 @@ public final class Unit {
 
     /** Returns whether the text model considers the unit spam, and no rescoring pass has settled it yet. */
     public boolean canBeRescored() {
-        return prediction.isSpam() && (basis == Basis.PARAGRAPH || basis == Basis.JOINED_LINES);
+        return prediction.isSpam()
+                && (basis == Basis.PARAGRAPH || basis == Basis.JOINED_LINES || basis == Basis.SEGMENT);
     }
 
     /** Takes over the prediction and basis of a unit in another table. */

@@ -60,7 +60,7 @@ public final class UnitScores {
     }
 
     /** Returns the calibrated probability for {@link #logOdds}. */
-    double probability() {
+    public double probability() {
         if (Double.isNaN(probability)) {
             probability = scorer.outputLayer().probability(logOdds());
         }

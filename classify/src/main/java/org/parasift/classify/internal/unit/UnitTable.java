@@ -2,10 +2,12 @@ package org.parasift.classify.internal.unit;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.text.Article;
@@ -28,6 +30,12 @@ public final class UnitTable {
     private int size;
     private int[] unitOfLine = NO_LINES;
     private int lines;
+
+    /** Null unless the model finds its units before it scores them. */
+    private @Nullable UnitLayout layout;
+
+    private List<Unit> spanResults = List.of();
+    private List<Unit> lineResults = List.of();
 
     private ArticleSettings settings = ArticleSettings.DEFAULT;
     private @Nullable Article source;
@@ -62,12 +70,16 @@ public final class UnitTable {
         for (int i = 0; i < Math.min(size, rows.size()); i++) {
             Unit unit = rows.get(i);
             unit.scores.release(textScorer);
+            unit.pieceScores = null;
             unit.prediction.release(unit.scores);
         }
         settings = newSettings;
         source = null;
         size = 0;
         lines = 0;
+        layout = null;
+        spanResults = List.of();
+        lineResults = List.of();
         otherLanguage = false;
         otherLanguageFraction = 0;
         language = null;
@@ -130,6 +142,28 @@ public final class UnitTable {
         addUnit(0, length);
     }
 
+    /** Records how the units relate to the lines, in place of {@link #addLine}. */
+    public void setLayout(UnitLayout units, int lineCount) {
+        layout = units;
+        lines = lineCount;
+    }
+
+    /** Returns the layout that was {@linkplain #setLayout set}, or null if each line lies in one unit. */
+    public @Nullable UnitLayout layout() {
+        return layout;
+    }
+
+    /** Records which unit has the result of each span of the layout, and of each line. */
+    public void setResults(List<Unit> ofSpans, List<Unit> ofLines) {
+        spanResults = ofSpans;
+        lineResults = ofLines;
+    }
+
+    /** Returns the unit that has the result of a span of the layout. */
+    public Unit ofSpan(int span) {
+        return spanResults.get(span);
+    }
+
     /** Returns the number of units. */
     public int size() {
         return size;
@@ -145,9 +179,9 @@ public final class UnitTable {
         return lines;
     }
 
-    /** Returns the unit that contains a line of the original article. */
+    /** Returns the unit that has the result of a line of the original article. */
     public Unit ofLine(int line) {
-        return rows.get(unitOfLine[Objects.checkIndex(line, lines)]);
+        return layout == null ? rows.get(unitOfLine[Objects.checkIndex(line, lines)]) : lineResults.get(line);
     }
 
     /** Records whether the article is in another language than the text model's. */

@@ -41,13 +41,13 @@ class MarkdownPropertiesTest {
         forEachDocument(text -> {
             Markdown markdown = Markdown.read(text);
             StringBuilder between = new StringBuilder();
-            int end = 0;
+            int covered = 0;
             for (Block block : markdown.blocks()) {
-                assertThat(block.start()).isBetween(end, block.end() - 1);
-                between.append(text, end, block.start());
-                end = block.end();
+                assertThat(block.start()).isBetween(covered, block.end() - 1);
+                between.append(text, covered, block.start());
+                covered = block.end();
             }
-            assertThat(between.append(text, end, text.length())).matches("[-+*>.)\\d\\s]*");
+            assertThat(between.append(text, covered, text.length())).matches("[-+*>.)\\d\\s]*");
         });
     }
 

@@ -80,6 +80,11 @@ public final class PageBlocks implements NodeFilter {
         return page.blocks;
     }
 
+    /** Returns all text of a page on one line, as scrapers get it from jsoup. */
+    public static String onOneLine(String html) {
+        return Jsoup.parse(html).text();
+    }
+
     @Override
     public FilterResult head(Node node, int depth) {
         if (node instanceof TextNode words) {

@@ -89,6 +89,11 @@ public final class OtherLanguageData {
         return List.copyOf(texts);
     }
 
+    /** Returns the sites that results are reported on. */
+    public Set<String> testSites() {
+        return Set.copyOf(testSites);
+    }
+
     public List<WrittenLine> written() {
         return List.copyOf(written);
     }

@@ -23,7 +23,7 @@ public enum Stage {
     FIRST_STAGE(WORD_VECTORS, "folds", "text-scores", "first-stage"),
     SECOND_STAGE(FIRST_STAGE, "second-stage"),
     CALIBRATION(SECOND_STAGE, "calibration"),
-    SEGMENTS(CALIBRATION, "language-id", "omitted-rules", "segments");
+    SEGMENTS(CALIBRATION, "language-id", "other-languages", "omitted-rules", "segments");
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
     private final List<String> sections;

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.segmenter.GapModel;
 import org.parasift.classify.internal.segmenter.Words;
 import org.parasift.classify.internal.weights.WeightChanges;
 import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.settings.Settings;
@@ -45,10 +46,16 @@ final class GapTraining {
     }
 
     /** Adds the gaps of a flattened article. Those without a break or punctuation are sampled. */
-    void add(Scrape scrape, int fold, double weight, SplittableRandom random) {
-        int interval = settings.integer("segments.gaps.plain-interval");
+    void add(Scrape scrape, boolean isEnglish, int fold, double weight, SplittableRandom random) {
         Article article = scrape.article();
-        words.open(article.text(), 0, article.text().length());
+        for (Paragraph line : article.paragraphs()) {
+            words.open(article.text(), line.start(), line.end());
+            addWords(scrape, isEnglish, fold, weight, random);
+        }
+    }
+
+    private void addWords(Scrape scrape, boolean isEnglish, int fold, double weight, SplittableRandom random) {
+        int interval = settings.integer("segments.gaps.plain-interval");
         for (int word = 1; word < words.size(); word++) {
             boolean isBreak = scrape.startsParagraph(words.start(word));
             boolean isPlain = !isBreak && !words.endsSentence(word - 1);
@@ -64,7 +71,7 @@ final class GapTraining {
             closes.set(row, isBreak && before == Label.SPAM);
             labelled.set(row, before != Label.UNKNOWN && after != Label.UNKNOWN);
             long[] keys = new long[GapFeatures.COUNT];
-            GapFeatures.keys(words, word, keys);
+            GapFeatures.keys(words, word, !isEnglish, keys);
             rows.add(keys);
             weights.add((float) (isPlain ? weight * interval : weight));
             folds.add(fold);

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.classify.Trees;
 import org.parasift.classify.internal.segmenter.Piece;
-import org.parasift.classify.internal.segmenter.PieceFeatures;
+import org.parasift.classify.internal.segmenter.PieceColumns;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
@@ -24,7 +24,7 @@ final class PieceTraining {
     private static final double UNIT_LENGTH = 100;
 
     /** The index of the text model's log-odds among the features. */
-    private static final int OWN_SCORE = PieceFeatures.NAMES.indexOf("score:own");
+    private static final int OWN_SCORE = PieceColumns.NAMES.indexOf("score:own");
 
     private final Settings settings;
     private final List<Sample> samples;
@@ -35,9 +35,9 @@ final class PieceTraining {
     /**
      * The pieces of one rendering of an article.
      *
-     * @param isRepresentative whether the article was selected at random and rendered without noise
+     * @param selects the kind of piece whose threshold the sample helps to select, or {@link Piece.Kind#LINE} for none
      */
-    record Sample(Extracted pieces, Scraper scraper, int fold, double weight, boolean isRepresentative) {}
+    record Sample(Extracted pieces, int fold, double weight, Piece.Kind selects) {}
 
     /** The weighted story characters that are lost if a piece with this probability is dropped. */
     private record Loss(double probability, double characters) {}
@@ -53,12 +53,13 @@ final class PieceTraining {
 
     private Trees without(int fold) {
         int interval = settings.integer("segments.pieces.easy-interval");
-        double easyMargin = settings.number("segments.pieces.easy-margin");
         SplittableRandom random = new SplittableRandom(settings.seed());
-        ColumnTable table = new ColumnTable(PieceFeatures.NAMES);
+        double easyMargin = settings.number("segments.pieces.easy-margin");
+        ColumnTable table = new ColumnTable(PieceColumns.NAMES);
         for (Sample sample : samples) {
             for (Row row : sample.fold == fold ? List.<Row>of() : sample.pieces.rows()) {
-                boolean isEasy = row.spam() == 0 && row.features()[OWN_SCORE] < easyMargin;
+                float score = row.piece().features()[OWN_SCORE];
+                boolean isEasy = (row.spam() == 0 && score < -easyMargin) || (row.story() == 0 && score > easyMargin);
                 if (!isEasy || random.nextInt(interval) == 0) {
                     add(row, sample.weight * (isEasy ? interval : 1), table);
                 }
@@ -71,53 +72,23 @@ final class PieceTraining {
     private void add(Row row, double weight, ColumnTable table) {
         double perCharacter = weight / Math.sqrt(UNIT_LENGTH * Math.max(1, row.story() + row.spam()));
         double cost = row.cutsSentence() ? settings.number("segments.pieces.cut-sentence-weight") : 1;
-        table.add(row.features(), false, (float) (perCharacter * row.story() * cost));
-        table.add(row.features(), true, (float) (perCharacter * row.spam()));
+        table.add(row.piece().features(), false, (float) (perCharacter * row.story() * cost));
+        table.add(row.piece().features(), true, (float) (perCharacter * row.spam()));
     }
 
-    /** Returns the trees that are trained on all samples. */
-    Trees trees() {
-        return trees.get(trees.size() - 1);
+    /** Returns the trees without each fold, and then those that are trained on all samples. */
+    List<Trees> trees() {
+        return trees;
     }
 
-    /** Returns the lowest threshold at which articles joined with spaces keep the target fraction of their story. */
-    double flattenedThreshold() {
-        List<Sample> flattened = representative(Scraper.ONE_SPACE);
-        double lostInLines = flattened.stream()
-                .mapToDouble(sample -> sample.weight * sample.pieces.lost())
-                .sum();
-        double allowed =
-                (1 - settings.number("segments.flattened.target-recall")) * storyChars(flattened) - lostInLines;
-        return threshold(flattened, Piece.Kind.FLATTENED, allowed);
-    }
-
-    /** Returns the lowest threshold at which ordinary articles lose almost no story beyond their dropped lines. */
-    double attachedThreshold() {
-        List<Sample> ordinary = representative(Scraper.TRUE_LINES);
-        double allowed = (1 - settings.number("segments.attached.target-recall")) * storyChars(ordinary);
-        return Math.max(flattenedThreshold(), threshold(ordinary, Piece.Kind.ATTACHED, allowed));
-    }
-
-    private List<Sample> representative(Scraper scraper) {
-        return samples.stream()
-                .filter(sample -> sample.isRepresentative && sample.scraper == scraper)
-                .toList();
-    }
-
-    private static double storyChars(List<Sample> selected) {
-        return selected.stream()
-                .mapToDouble(sample -> sample.weight * sample.pieces.story())
-                .sum();
-    }
-
-    private double threshold(List<Sample> selected, Piece.Kind kind, double allowedLoss) {
+    /** Returns the lowest threshold at which the samples for a kind of piece keep a fraction of their story. */
+    double threshold(Piece.Kind kind, double recall) {
+        double story = 0;
         List<Loss> losses = new ArrayList<>();
-        for (Sample sample : selected) {
-            for (Row row : sample.pieces.rows()) {
-                if (row.kind() == kind && row.story() > 0) {
-                    losses.add(new Loss(
-                            Logistic.of(trees.get(sample.fold).score(row.features())), sample.weight * row.story()));
-                }
+        for (Sample sample : samples) {
+            if (sample.selects == kind) {
+                story += sample.weight * sample.pieces.story();
+                addLosses(sample, losses);
             }
         }
         losses.sort(Comparator.comparingDouble(Loss::probability).reversed());
@@ -125,10 +96,30 @@ final class PieceTraining {
         double lost = 0;
         for (Loss loss : losses) {
             lost += loss.characters;
-            if (lost > allowedLoss) {
+            if (lost > (1 - recall) * story) {
                 return Math.max(min, Math.ceil(loss.probability * 10_000) / 10_000);
             }
         }
         return min;
+    }
+
+    /** Tied pieces are dropped only if all of them would be. */
+    private void addLosses(Sample sample, List<Loss> losses) {
+        List<Row> rows = sample.pieces.rows();
+        for (int first = 0, end; first < rows.size(); first = end) {
+            double lowest = Double.POSITIVE_INFINITY;
+            int story = 0;
+            for (end = first;
+                    end == first || (end < rows.size() && rows.get(end).piece().isTied());
+                    end++) {
+                lowest = Math.min(
+                        lowest,
+                        trees.get(sample.fold).score(rows.get(end).piece().features()));
+                story += rows.get(end).story();
+            }
+            if (story > 0 && rows.get(first).piece().kind() == sample.selects) {
+                losses.add(new Loss(Logistic.of(lowest), sample.weight * story));
+            }
+        }
     }
 }

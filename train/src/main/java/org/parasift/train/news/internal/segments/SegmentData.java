@@ -5,11 +5,13 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * The English texts that train the segmenter.
+ * The texts that train the segmenter. They are English unless stated.
  *
  * @param articles labelled articles
  * @param pages labelled whole pages
  * @param unlabelled further articles, whose line breaks are all that is known
+ * @param otherLanguages labelled articles in other languages
+ * @param scraped web pages in any language whose lines a real scraper has merged
  * @param brokenPages web pages with a line break around every link
  * @param attachments model-written credits, prompts and pointers to other stories
  * @param representative the ids of the articles that were selected at random
@@ -19,6 +21,8 @@ public record SegmentData(
         List<LabelledLines> articles,
         List<LabelledLines> pages,
         List<LabelledLines> unlabelled,
+        List<LabelledLines> otherLanguages,
+        List<ScrapedPage> scraped,
         List<LabelledLines> brokenPages,
         List<String> attachments,
         Set<String> representative,

@@ -1,7 +1,5 @@
 package org.parasift.train.news.internal.segments;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,16 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SegmentModel;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.language.LanguageSection;
-import org.parasift.classify.internal.segmenter.PieceFeatures;
-import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.PieceColumns;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
@@ -29,8 +24,8 @@ import org.parasift.train.news.internal.segments.LabelledLines.Label;
 import org.parasift.train.news.internal.segments.PieceTraining.Sample;
 
 /**
- * Trains a {@link SegmentModel} by removing and misplacing the line breaks of real articles. Every score that the trees
- * learn from comes from a model that has not seen the article's site.
+ * Trains a {@link SegmentModel} on the output of real scrapers, and by removing and misplacing the line breaks of labelled
+ * articles. Every score that the trees learn from comes from a model that has not seen the article's site.
  */
 public final class SegmenterTraining {
     private static final List<Scraper> FLATTENING = List.of(
@@ -59,30 +54,28 @@ public final class SegmenterTraining {
 
     private final SegmentData data;
     private final List<Model> foldModels;
-    private final LanguageDetector language;
     private final Settings settings;
     private final Map<String, Long> articlesPerSite;
 
     /**
      * Prepares the training.
      *
-     * @param foldModels the calibrated text model without each fold
+     * @param foldModels the calibrated text model without each fold, with a model for other languages
      */
-    public SegmenterTraining(SegmentData data, List<Model> foldModels, LanguageIdModel identifier, Settings settings)
-            throws IOException {
+    public SegmenterTraining(SegmentData data, List<Model> foldModels, Settings settings) {
         this.data = data;
         this.foldModels = foldModels;
-        ByteArrayOutputStream stored = new ByteArrayOutputStream();
-        identifier.write(stored);
-        this.language = LanguageSection.readFile(stored.toByteArray());
         this.settings = settings;
-        this.articlesPerSite = Stream.of(data.articles(), data.pages(), data.unlabelled())
-                .flatMap(List::stream)
-                .collect(Collectors.groupingBy(LabelledLines::site, Collectors.counting()));
+        this.articlesPerSite = Stream.concat(
+                        Stream.of(data.articles(), data.pages(), data.unlabelled(), data.otherLanguages())
+                                .flatMap(List::stream)
+                                .map(LabelledLines::site),
+                        data.scraped().stream().map(ScrapedPage::site))
+                .collect(Collectors.groupingBy(site -> site, Collectors.counting()));
     }
 
-    /** Trains the model. */
-    public SegmentModel fit() {
+    /** Returns one model without each fold, and then one trained on all. They share the joiner and the thresholds. */
+    public List<SegmentModel> fit() {
         List<Gaps> gaps = fitGaps();
         Trees joins = fitJoins(gaps);
         List<Sample> samples = IntStream.range(0, foldModels.size())
@@ -91,8 +84,14 @@ public final class SegmenterTraining {
                 .flatMap(List::stream)
                 .toList();
         PieceTraining pieces = new PieceTraining(samples, foldModels.size(), settings);
-        Map<String, Double> limits = limits(pieces.flattenedThreshold(), pieces.attachedThreshold());
-        return SegmentModel.of(gaps.get(foldModels.size()).scores(), joins, pieces.trees(), limits);
+        Map<String, Double> limits = limits(
+                pieces.threshold(Piece.Kind.FLATTENED, settings.number("segments.flattened.target-recall")),
+                pieces.threshold(Piece.Kind.ATTACHED, settings.number("segments.attached.target-recall")),
+                pieces.threshold(Piece.Kind.SENTENCE, settings.number("segments.other-languages.target-recall")));
+        return IntStream.range(0, gaps.size())
+                .mapToObj(fold -> SegmentModel.of(
+                        gaps.get(fold).scores(), joins, pieces.trees().get(fold), limits))
+                .toList();
     }
 
     private List<Gaps> fitGaps() {
@@ -102,17 +101,33 @@ public final class SegmenterTraining {
                 .map(article -> withPredictedLabels(article, classifiers.get(data.foldOf(article))))
                 .toList();
         GapTraining training = new GapTraining(settings);
-        for (List<LabelledLines> articles : List.of(data.articles(), data.pages(), guessed)) {
+        for (List<LabelledLines> articles : List.of(data.articles(), guessed)) {
             for (LabelledLines article : articles) {
-                SplittableRandom random = random(article, "gaps");
-                training.add(
-                        noisy(any(FLATTENING, random), withAttachment(article, random), random),
-                        data.foldOf(article),
-                        weight(article),
-                        random);
+                SplittableRandom random = random(article.id(), "gaps");
+                Scrape scrape = noisy(any(FLATTENING, random), withAttachment(article, random), random);
+                training.add(scrape, true, data.foldOf(article), weight(article.site()), random);
             }
         }
+        for (LabelledLines article : data.otherLanguages()) {
+            SplittableRandom random = random(article.id(), "gaps");
+            Scrape scrape = any(FLATTENING, random).scrape(article, random);
+            training.add(scrape, false, data.foldOf(article), weight(article.site()), random);
+        }
+        for (ScrapedPage page : oneTextPerPage()) {
+            SplittableRandom random = random(page.id(), page.scraper());
+            double weight = weight(page.site()) * settings.number("segments.gaps.scraped-weight");
+            training.add(page.scrape(), page.isEnglish(), data.foldOfSite().applyAsInt(page.site()), weight, random);
+        }
         return training.fit(foldModels.size());
+    }
+
+    /** With several texts of a page, its rare words would seem frequent and displace useful features. */
+    private List<ScrapedPage> oneTextPerPage() {
+        Map<String, List<ScrapedPage>> byPage = data.scraped().stream()
+                .collect(Collectors.groupingBy(ScrapedPage::id, TreeMap::new, Collectors.toList()));
+        return byPage.values().stream()
+                .map(texts -> any(texts, random(texts.get(0).id(), "scraper")))
+                .toList();
     }
 
     private static LabelledLines withPredictedLabels(LabelledLines article, ParagraphClassifier classifier) {
@@ -130,7 +145,7 @@ public final class SegmenterTraining {
     private Trees fitJoins(List<Gaps> gaps) {
         JoinTraining training = new JoinTraining(settings);
         for (LabelledLines page : data.brokenPages()) {
-            SplittableRandom random = random(page, "joins");
+            SplittableRandom random = random(page.id(), "joins");
             training.add(
                     Scraper.TRUE_LINES.scrape(page, random),
                     gaps.get(data.foldOf(page)).model(),
@@ -138,7 +153,7 @@ public final class SegmenterTraining {
         }
         for (List<LabelledLines> articles : List.of(data.articles(), data.pages())) {
             for (LabelledLines article : articles) {
-                SplittableRandom random = random(article, "joins");
+                SplittableRandom random = random(article.id(), "joins");
                 Scraper scraper = any(BREAKING, random);
                 LabelledLines text = random.nextInt(EXCERPT_INTERVAL) == 0 ? excerpt(article, random) : article;
                 training.add(
@@ -151,58 +166,68 @@ public final class SegmenterTraining {
     }
 
     private List<Sample> samples(int fold, Gaps gaps, Trees joins) {
-        Trees none = Trees.builder(PieceFeatures.NAMES, new double[1]).build();
-        Model model = foldModels.get(fold).withSegmentModel(SegmentModel.of(gaps.scores(), joins, none, limits(1, 1)));
-        Segmenter.Margins margins = new Segmenter.Margins(
-                settings.number("segments.sentence-margin"),
-                settings.number("segments.unpunctuated-margin"),
-                settings.number("segments.removal-margin"),
-                settings.number("segments.attached.divide-margin"));
-        PieceRows rows = new PieceRows(model, gaps.model(), joins, margins, language.englishCheck());
+        Trees none = Trees.builder(PieceColumns.NAMES, new double[1]).build();
+        PieceRows rows = new PieceRows(
+                foldModels.get(fold).withSegmentModel(SegmentModel.of(gaps.scores(), joins, none, limits(1, 1, 1))));
         List<Sample> samples = new ArrayList<>();
-        for (LabelledLines article :
-                Stream.concat(data.articles().stream(), data.pages().stream()).toList()) {
+        for (LabelledLines article : data.articles()) {
             if (data.foldOf(article) == fold) {
-                addSamples(article, rows, samples);
+                addTrueLines(article, rows, samples);
+                addFlattened(article, rows, samples);
+            }
+        }
+        for (LabelledLines page : data.pages()) {
+            if (data.foldOf(page) == fold) {
+                addTrueLines(page, rows, samples);
+            }
+        }
+        for (LabelledLines article : data.otherLanguages()) {
+            if (data.foldOf(article) == fold) {
+                Scrape scrape = Scraper.ONE_SPACE.scrape(article, random(article.id(), "pieces"));
+                samples.add(new Sample(rows.extract(scrape), fold, weight(article.site()), Piece.Kind.SENTENCE));
+            }
+        }
+        for (ScrapedPage page : data.scraped()) {
+            if (data.foldOfSite().applyAsInt(page.site()) == fold) {
+                double weight = weight(page.site()) * settings.number("segments.pieces.scraped-weight");
+                PieceRows.Extracted pieces = rows.extract(page.scrape())
+                        .merged()
+                        .withStoryWeight(settings.number("segments.pieces.scraped-story-weight"));
+                samples.add(new Sample(pieces, fold, weight, Piece.Kind.LINE));
             }
         }
         return samples;
     }
 
-    private void addSamples(LabelledLines article, PieceRows rows, List<Sample> samples) {
-        SplittableRandom random = random(article, "pieces");
-        int fold = data.foldOf(article);
-        double weight = weight(article);
+    /** Adds an article with its true lines, and with some boilerplate attached to its neighbours. */
+    private void addTrueLines(LabelledLines article, PieceRows rows, List<Sample> samples) {
+        SplittableRandom random = random(article.id(), "attached");
         boolean isRepresentative = data.representative().contains(article.id());
-        for (Scraper scraper :
-                isRepresentative ? List.of(Scraper.ONE_SPACE, Scraper.TRUE_LINES) : List.of(Scraper.TRUE_LINES)) {
-            samples.add(
-                    new Sample(rows.extract(scraper.scrape(article, random)), scraper, fold, weight, isRepresentative));
+        Scrape lines = Scraper.TRUE_LINES.scrape(article, random);
+        samples.add(sample(article, rows.extract(lines), isRepresentative ? Piece.Kind.ATTACHED : Piece.Kind.LINE));
+        Scrape attached = Scraper.ATTACHED.scrape(withAttachment(article, random), random);
+        samples.add(sample(article, rows.extract(attached), Piece.Kind.LINE));
+    }
+
+    private void addFlattened(LabelledLines article, PieceRows rows, List<Sample> samples) {
+        SplittableRandom random = random(article.id(), "flattened");
+        if (data.representative().contains(article.id())) {
+            samples.add(sample(article, rows.extract(Scraper.ONE_SPACE.scrape(article, random)), Piece.Kind.FLATTENED));
         }
         Scraper flattening = any(FLATTENING, random);
-        samples.add(new Sample(
-                rows.extract(noisy(flattening, withAttachment(article, random), random)),
-                flattening,
-                fold,
-                weight,
-                false));
-        samples.add(new Sample(
-                rows.extract(Scraper.ATTACHED.scrape(withAttachment(article, random), random)),
-                Scraper.ATTACHED,
-                fold,
-                weight,
-                false));
+        Scrape whole = noisy(flattening, withAttachment(article, random), random);
+        samples.add(sample(article, rows.extract(whole), Piece.Kind.LINE));
         if (random.nextInt(EXCERPT_INTERVAL) == 0) {
-            samples.add(new Sample(
-                    rows.extract(flattening.scrape(excerpt(article, random), random)),
-                    flattening,
-                    fold,
-                    weight,
-                    false));
+            Scrape part = flattening.scrape(excerpt(article, random), random);
+            samples.add(sample(article, rows.extract(part), Piece.Kind.LINE));
         }
     }
 
-    private Map<String, Double> limits(double flattened, double attached) {
+    private Sample sample(LabelledLines article, PieceRows.Extracted pieces, Piece.Kind selects) {
+        return new Sample(pieces, data.foldOf(article), weight(article.site()), selects);
+    }
+
+    private Map<String, Double> limits(double flattened, double attached, double otherLanguage) {
         Map<String, Double> limits = new TreeMap<>();
         limits.put("sentence", settings.number("segments.sentence-margin"));
         limits.put("unpunctuated", settings.number("segments.unpunctuated-margin"));
@@ -210,7 +235,7 @@ public final class SegmenterTraining {
         limits.put("divide", settings.number("segments.attached.divide-margin"));
         limits.put("flattened", flattened);
         limits.put("attached", attached);
-        limits.put("other-language", settings.number("segments.other-language-threshold"));
+        limits.put("other-language", otherLanguage);
         limits.put("line", foldModels.get(0).policy().drop());
         return limits;
     }
@@ -232,18 +257,18 @@ public final class SegmenterTraining {
         return scraper.scrape(article, TextDamage.noise(random), random);
     }
 
-    private static Scraper any(List<Scraper> scrapers, SplittableRandom random) {
-        return scrapers.get(random.nextInt(scrapers.size()));
+    private static <T> T any(List<T> choices, SplittableRandom random) {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     /** Returns a generator that depends on neither the order of the articles nor the number of threads. */
-    private SplittableRandom random(LabelledLines article, String purpose) {
-        return new SplittableRandom(settings.seed() ^ Tokenizer.hash(purpose + article.id()));
+    private SplittableRandom random(String id, String purpose) {
+        return new SplittableRandom(settings.seed() ^ Tokenizer.hash(purpose + id));
     }
 
     /** Beyond a number of articles, a site counts by the square root. */
-    private double weight(LabelledLines article) {
+    private double weight(String site) {
         double full = settings.integer("segments.full-weight-articles");
-        return Math.min(1, Math.sqrt(full / articlesPerSite.getOrDefault(article.site(), 1L)));
+        return Math.min(1, Math.sqrt(full / articlesPerSite.getOrDefault(site, 1L)));
     }
 }

@@ -1,9 +1,9 @@
 /**
  * Trains the segmenter of the built-in model. Internal: may change in any release.
  *
- * <p>Start with {@code SegmenterTraining}. A {@code Scraper} turns {@code LabelledLines} into a {@code Scrape}, whose line
- * breaks are missing or misplaced. {@code GapTraining}, {@code JoinTraining} and {@code PieceTraining} learn from these,
- * in that order.
+ * <p>Start with {@code SegmenterTraining}. A {@code Scrape} is labelled text whose line breaks are missing or misplaced.
+ * {@code GroundTruth} makes one from a real scraper's output, and {@code Scraper} from {@code LabelledLines}. {@code
+ * GapTraining}, {@code JoinTraining} and {@code PieceTraining} learn from these, in that order.
  */
 @NullMarked
 package org.parasift.train.news.internal.segments;

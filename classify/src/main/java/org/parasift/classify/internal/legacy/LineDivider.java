@@ -1,9 +1,15 @@
-package org.parasift.classify.internal.segmenter;
+package org.parasift.classify.internal.legacy;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.parasift.classify.internal.language.EnglishCheck;
+import org.parasift.classify.internal.segmenter.Gap;
+import org.parasift.classify.internal.segmenter.GapModel;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.segmenter.SentenceBoundaries;
+import org.parasift.classify.internal.segmenter.Words;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -11,7 +17,7 @@ import org.parasift.text.Paragraph;
  * Cuts lines into pieces where the gap model predicts that a line break is missing. In
  * languages other than English, it cuts long lines at sentence punctuation instead. Owned by one thread.
  */
-public final class LineDivider {
+final class LineDivider {
     /** A line may be a flattened article if it has this many characters and makes up half of the text. */
     private static final int FLATTENED_ARTICLE = 300;
 
@@ -52,7 +58,7 @@ public final class LineDivider {
 
     public LineDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english) {
         this.scorer = gaps.scorer();
-        this.words = scorer.words;
+        this.words = scorer.words();
         this.margins = margins;
         this.english = english;
     }
@@ -104,7 +110,7 @@ public final class LineDivider {
             boolean mayEndHead = word <= LONGEST_HEAD && line.end() - start >= SHORTEST_STORY;
             boolean mayStartTail = words.endsSentence(word - 1) && start - line.start() >= SHORTEST_STORY;
             if ((mayEndHead || mayStartTail) && words.mayStartParagraph(word)) {
-                Gap gap = scorer.before(word);
+                Gap gap = scorer.before(word, false);
                 boolean isEdge = (mayEndHead && gap.closes() >= margins.attached())
                         || (mayStartTail && gap.opens() >= margins.attached());
                 if (isEdge && isBreak(text, word, gap)) {
@@ -131,7 +137,7 @@ public final class LineDivider {
             if (!words.mayStartParagraph(word)) {
                 continue;
             }
-            Gap gap = scorer.before(word);
+            Gap gap = scorer.before(word, false);
             if (!isBreak(text, word, gap)) {
                 inside = inside.max(gap);
                 continue;

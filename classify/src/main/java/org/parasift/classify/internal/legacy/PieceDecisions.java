@@ -1,35 +1,25 @@
-package org.parasift.classify.internal.pass;
+package org.parasift.classify.internal.legacy;
 
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.Explanation;
-import org.parasift.classify.Reason;
-import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.pass.PieceScorer;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.segmenter.Piece;
-import org.parasift.classify.internal.segmenter.PieceFeatures;
-import org.parasift.classify.internal.segmenter.PieceGroups;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Unit;
-import org.parasift.classify.internal.unit.UnitPrediction;
 import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /** Revises the predictions for the pieces of divided lines, which were made as if each were a whole paragraph. */
-public final class PieceDecisions {
-    /** The name of the contribution of the segmenter's trees in an explanation. */
-    public static final String ADJUSTMENT = "segment:boundaries";
-
+final class PieceDecisions {
     private final Segmenter segmenter;
     private final DecisionPolicy policy;
     private final TextModelScorer textScorer;
@@ -108,29 +98,5 @@ public final class PieceDecisions {
             return Decision.DROP;
         }
         return probability >= policy.review() ? Decision.REVIEW : Decision.KEEP;
-    }
-
-    /** Gives the trees' score, and explains it as the score of a paragraph plus one adjustment. */
-    private record PieceScorer(OutputLayer outputLayer, UnitScores asParagraph, double logOdds) implements UnitScorer {
-        @Override
-        public boolean score(int unit, double[] into) {
-            into[0] = logOdds;
-            return true;
-        }
-
-        @Override
-        public Basis basis(int unit) {
-            return Basis.SEGMENT;
-        }
-
-        @Override
-        public Explanation explain(Verdict verdict, int unit, int output) {
-            UnitPrediction prediction = new UnitPrediction(asParagraph);
-            prediction.set(asParagraph, ArticleTopic.NONE);
-            Explanation own = prediction.explainOwnScore(verdict);
-            List<Reason> reasons = new ArrayList<>(own.reasons());
-            reasons.add(new Reason(ADJUSTMENT, 1, logOdds - own.score()));
-            return new Explanation(verdict, own.label(), own.output(), logOdds, reasons);
-        }
     }
 }

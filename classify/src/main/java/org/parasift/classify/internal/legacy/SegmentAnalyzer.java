@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline;
+package org.parasift.classify.internal.legacy;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -10,12 +10,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
-import org.parasift.classify.internal.pass.PieceDecisions;
-import org.parasift.classify.internal.segmenter.DividedArticle;
-import org.parasift.classify.internal.segmenter.LineDivider;
-import org.parasift.classify.internal.segmenter.LineDivider.Scope;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.internal.language.EnglishCheck;
+import org.parasift.classify.internal.legacy.LineDivider.Scope;
+import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Piece;
-import org.parasift.classify.internal.segmenter.PieceGroups;
+import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.unit.ArticleAnalyzer;
+import org.parasift.classify.internal.unit.ScoredSegment;
+import org.parasift.classify.internal.unit.SegmentFinder;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
@@ -25,7 +28,7 @@ import org.parasift.text.Paragraph;
  * Looks for boilerplate inside the lines that an analysis has kept. It divides them, analyzes the article again with each
  * piece on its own line, and maps the results back. The predictions for whole lines never change. Owned by one thread.
  */
-final class SegmentAnalyzer {
+public final class SegmentAnalyzer implements SegmentFinder {
     /** An ordinary paragraph is reported in pieces only if one of them has this spam probability. */
     private static final double SUSPECTED = 0.5;
 
@@ -41,22 +44,27 @@ final class SegmentAnalyzer {
     /** Analyzes restored articles. Most threads never need it. */
     private @Nullable ArticleAnalyzer restoredAnalyzer;
 
-    SegmentAnalyzer(LineDivider divider, PieceDecisions decisions, Supplier<ArticleAnalyzer> newAnalyzer) {
-        this.divider = divider;
-        this.decisions = decisions;
+    public SegmentAnalyzer(
+            Segmenter segmenter,
+            EnglishCheck english,
+            DecisionPolicy policy,
+            TextModelScorer textScorer,
+            Supplier<ArticleAnalyzer> newAnalyzer) {
+        this.divider = new LineDivider(segmenter.gaps(), segmenter.margins(), english);
+        this.decisions = new PieceDecisions(segmenter, policy, textScorer);
         this.newAnalyzer = newAnalyzer;
     }
 
-    /** Returns an article with line breaks for its literal ones, and between the pieces of its flattened lines. */
-    Article restoreLineBreaks(Article article) {
+    @Override
+    public Article restoreLineBreaks(Article article) {
         DividedArticle literal = DividedArticle.atLiteralBreaks(article, line -> true);
         Article lines = literal.isDivided() ? literal.restored() : article;
         DividedArticle divided = divider.divide(lines, line -> Scope.FLATTENED);
         return divided.isDivided() ? divided.restored() : lines;
     }
 
-    /** Returns the segments of an article, given the analysis of its lines. They are valid until the next call. */
-    List<ScoredSegment> analyze(Article article, UnitTable lines) {
+    @Override
+    public List<ScoredSegment> segments(Article article, UnitTable lines) {
         DividedArticle literal = DividedArticle.atLiteralBreaks(article, line -> scope(lines, line) != Scope.NONE);
         if (literal.isDivided()) {
             return settle(article, lines, betweenLiteralBreaks(literal, lines));
@@ -67,8 +75,8 @@ final class SegmentAnalyzer {
                 : ScoredSegment.wholeLines(article, lines);
     }
 
-    /** Frees the rows of the last restored article. */
-    void release() {
+    @Override
+    public void release() {
         if (restoredAnalyzer != null) {
             restoredAnalyzer.release();
         }

@@ -1,7 +1,12 @@
-package org.parasift.classify.internal.segmenter;
+package org.parasift.classify.internal.legacy;
 
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import org.parasift.classify.internal.segmenter.Gap;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.PieceColumns;
+import org.parasift.classify.internal.segmenter.Row;
+import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.features.text.Chars;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -21,9 +26,6 @@ public final class PieceFeatures {
             previous:length previous:terminated next:length next:terminated next:starts-lower-case \
             line:flattened line:length line:chars-before line:chars-after \
             article:spam article:story-before article:story-after""".split(" ", -1));
-
-    /** Probabilities are held this far from 0 and 1. */
-    private static final double CERTAIN = 1e-6;
 
     /** The score of a neighbour that does not exist. */
     private static final double ABSENT = 20;
@@ -62,7 +64,7 @@ public final class PieceFeatures {
         Paragraph line = article.paragraphs().get(piece.line());
         Row row = new Row(NAMES.size());
         row.add(score(index)).add(score(index - 1)).add(score(index + 1));
-        row.add(score(index - 2)).add(score(index + 2)).add(logOdds(lineSpam.applyAsDouble(piece.line())));
+        row.add(score(index - 2)).add(score(index + 2)).add(PieceColumns.logOdds(lineSpam.applyAsDouble(piece.line())));
         row.add(mean(index - 4, index)).add(mean(index + 1, index + 5));
         row.add(mean(index - 10, index)).add(mean(index + 1, index + 11));
         row.add(piece.before()).add(piece.inside()).add(piece.after());
@@ -100,7 +102,7 @@ public final class PieceFeatures {
     }
 
     private double score(int index) {
-        return exists(index) ? logOdds(spam[index]) : ABSENT;
+        return exists(index) ? PieceColumns.logOdds(spam[index]) : ABSENT;
     }
 
     /** Returns the mean spam probability in a range. Pieces that do not exist count as even odds. */
@@ -133,11 +135,5 @@ public final class PieceFeatures {
             return -1;
         }
         return Math.min(2, pieces.get(index).start() - pieces.get(index - 1).end());
-    }
-
-    /** Converts a probability, which may be 0 or 1, to finite log-odds. */
-    public static double logOdds(double probability) {
-        double p = Math.min(1 - CERTAIN, Math.max(CERTAIN, probability));
-        return StrictMath.log(p / (1 - p));
     }
 }

@@ -1,12 +1,10 @@
-package org.parasift.classify.internal.pipeline;
+package org.parasift.classify.internal.unit;
 
 import java.util.List;
-import org.parasift.classify.internal.unit.ArticleSettings;
-import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /** The operations that are needed to classify an article again after its line breaks have been restored. */
-interface ArticleAnalyzer {
+public interface ArticleAnalyzer {
     /** Classifies the paragraphs of an article. */
     UnitTable analyze(Article article, ArticleSettings settings);
 

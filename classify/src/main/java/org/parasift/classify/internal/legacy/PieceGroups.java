@@ -1,15 +1,16 @@
-package org.parasift.classify.internal.segmenter;
+package org.parasift.classify.internal.legacy;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import org.parasift.classify.internal.segmenter.Piece;
 
 /**
  * The pieces of an article after its {@linkplain DividedArticle#restored restored} lines have been joined where a
  * sentence continues. Such a sentence is kept or dropped as one.
  */
-public final class PieceGroups {
+final class PieceGroups {
     private static final int UNSEEN = -1;
     private static final int SEVERAL = -2;
 

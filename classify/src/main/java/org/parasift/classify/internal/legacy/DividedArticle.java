@@ -1,9 +1,11 @@
-package org.parasift.classify.internal.segmenter;
+package org.parasift.classify.internal.legacy;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.parasift.classify.internal.segmenter.LiteralBreaks;
+import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -13,7 +15,7 @@ import org.parasift.text.Paragraph;
  * @param source the article as it was given
  * @param pieces in text order; lines that are not divided may be left out
  */
-public record DividedArticle(Article source, List<Piece> pieces) {
+record DividedArticle(Article source, List<Piece> pieces) {
     private static final int CONTEXT_LINES = 1;
 
     public DividedArticle {

@@ -1,0 +1,32 @@
+package org.parasift.classify;
+
+import java.util.List;
+import org.parasift.classify.internal.pass.PiecePass;
+import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.classify.internal.segmenter.PieceRow;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.text.Article;
+
+/** Extracts training rows for a {@link SegmentModel}. Only {@code parasift train --shipped} needs it. Not thread-safe. */
+public final class SegmentRows {
+    private final Analyzer analyzer;
+
+    /**
+     * Creates an extractor.
+     *
+     * @param model a news model with a segment model, whose trees for pieces have no effect on the rows
+     */
+    public SegmentRows(Model model) {
+        this.analyzer = model.pipeline().analyzer();
+    }
+
+    /**
+     * Divides and scores an article as the model does.
+     *
+     * @param article the article
+     * @return a row for each piece of a divided paragraph; the rows are internal, and may change in any release
+     */
+    public List<PieceRow> extract(Article article) {
+        return PiecePass.rows(analyzer.analyze(article, ArticleSettings.DEFAULT.withAnyTopic(true)));
+    }
+}

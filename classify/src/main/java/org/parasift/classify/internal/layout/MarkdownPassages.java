@@ -1,0 +1,195 @@
+package org.parasift.classify.internal.layout;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.parasift.classify.internal.layout.Passage.Kind;
+import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.markdown.Block;
+import org.parasift.classify.internal.markdown.Inline;
+import org.parasift.classify.internal.markdown.Markdown;
+import org.parasift.features.text.Chars;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/**
+ * Sorts the lines of an article into passages and lines that are only syntax. The latter depend on the passages that need
+ * them, so that what remains after cleaning is well-formed Markdown.
+ */
+final class MarkdownPassages {
+    /** A longer line is a paragraph, even after a number sign or above a row of dashes. */
+    private static final int LONGEST_HEADING = 300;
+
+    /** A table with a longer row lays out a page. Its rows are judged separately. */
+    private static final int LONGEST_ROW = 400;
+
+    private final Article article;
+    private final List<Paragraph> lines;
+    private final Markdown markdown;
+    private final MarkdownLines structure;
+    private final VisibleText visible;
+    private final List<Passage> passages = new ArrayList<>();
+    private final UnscoredLines unscored = new UnscoredLines();
+
+    MarkdownPassages(Article article, Markdown markdown, MarkdownLines structure, VisibleText visible) {
+        this.article = article;
+        this.lines = article.paragraphs();
+        this.markdown = markdown;
+        this.structure = structure;
+        this.visible = visible;
+        BitSet scraperFields = ScraperHeader.fields(article);
+        for (int line = 0; line < lines.size(); ) {
+            line = scraperFields.get(line) ? addFixed(line, line + 1, Role.SCRAPER_FIELD) : add(line);
+        }
+        addDefinitions();
+    }
+
+    /** Returns the passages in text order. */
+    List<Passage> passages() {
+        return passages;
+    }
+
+    UnscoredLines unscored() {
+        return unscored;
+    }
+
+    /** Reads the passage or block that starts at a line, and returns the line after it. */
+    private int add(int line) {
+        Block block = structure.block(line);
+        if (block == null) {
+            return addText(line);
+        }
+        return switch (block.kind()) {
+            case PARAGRAPH -> addText(line);
+            case HEADING -> addHeading(line, block);
+            case THEMATIC_BREAK -> addVerbatim(line);
+            case CODE -> addCode(line);
+            case TABLE -> addTable(line);
+            case FRONT_MATTER -> addFixed(line, structure.endOfBlock(line), Role.FRONT_MATTER);
+            case DEFINITION -> addFixed(line, line + 1, Role.ADDRESS);
+        };
+    }
+
+    private int addText(int line) {
+        Kind kind = visible.isQuoted(lines.get(line)) ? Kind.QUOTATION : Kind.TEXT;
+        return addPassage(line, structure.endOfParagraph(line), kind);
+    }
+
+    private int addPassage(int first, int end, Kind kind) {
+        MappedText text = visible.of(first, end);
+        if (!text.text().isEmpty()) {
+            passages.add(new Passage(lines.subList(first, end), text, kind));
+        } else if (visible.isOnlyLinks(
+                lines.get(first).start(), lines.get(end - 1).end())) {
+            addFixed(first, end, Role.ADDRESS);
+        } else if (kind == Kind.QUOTATION && !passages.isEmpty() && end == first + 1) {
+            // A bare > separates two quoted paragraphs.
+            unscored.addDependent(
+                    lines.get(first), passages.get(passages.size() - 1).firstLine());
+        } else {
+            IntStream.range(first, end).forEach(this::addVerbatim);
+        }
+        return end;
+    }
+
+    /** Adds a line that has only syntax, which the model knows as a separator. */
+    private int addVerbatim(int line) {
+        Paragraph own = lines.get(line);
+        passages.add(new Passage(List.of(own), MappedText.copyOf(article.text(), own.start(), own.end()), Kind.TEXT));
+        return line + 1;
+    }
+
+    private int addFixed(int first, int end, Role role) {
+        lines.subList(first, end).forEach(line -> unscored.addFixed(line, role));
+        return end;
+    }
+
+    /** Only the last line above an underline is a heading, because the others may be paragraphs of their own. */
+    private int addHeading(int line, Block block) {
+        Kind kind = block.level() == 1 ? Kind.TITLE : Kind.SUBHEADING;
+        int end = structure.endOfParagraph(line);
+        if (article.text().startsWith("#", block.start())) {
+            return addPassage(line, end, visible.of(line, end).text().length() <= LONGEST_HEADING ? kind : Kind.TEXT);
+        }
+        boolean isUnderlined = end < lines.size()
+                && lines.get(end).start() < block.end()
+                && lines.get(end).end() + 1 > block.end() - trailingSpaces(block);
+        String text = isUnderlined ? visible.of(line, end).text() : "";
+        boolean isHeading =
+                !text.isEmpty() && text.length() <= LONGEST_HEADING && (kind == Kind.TITLE || !text.endsWith("."));
+        return isHeading ? addPassage(line, end + 1, kind) : addText(line);
+    }
+
+    private int trailingSpaces(Block block) {
+        int end = block.end();
+        while (end > block.start() && Chars.isSpace(article.text().charAt(end - 1))) {
+            end--;
+        }
+        return block.end() - end;
+    }
+
+    /** A fence that is never closed is probably a separator, so it does not make the rest of the article one passage. */
+    private int addCode(int line) {
+        int end = structure.endOfBlock(line);
+        boolean isClosed = end - line > 1 && visible.of(end - 1, end).text().isEmpty();
+        MappedText code = visible.of(line, end);
+        if (!isClosed) {
+            for (int next = line; next < end; next++) {
+                addPassage(next, next + 1, Kind.TEXT);
+            }
+        } else if (code.text().isEmpty()) {
+            addVerbatim(line);
+            addDependents(line + 1, end, lines.get(line));
+        } else if (!passages.isEmpty()
+                && passages.get(passages.size() - 1).text().endsWith(":")) {
+            addDependents(line, end, passages.get(passages.size() - 1).firstLine());
+        } else {
+            passages.add(new Passage(lines.subList(line, end), code, Kind.CODE));
+        }
+        return end;
+    }
+
+    private void addDependents(int first, int end, Paragraph target) {
+        lines.subList(first, end).forEach(line -> unscored.addDependent(line, target));
+    }
+
+    /** The specification continues a table to the next blank line, but a line without a bar is probably a paragraph. */
+    private int addTable(int header) {
+        int end = header;
+        while (end < lines.size() && structure.is(end, Block.Kind.TABLE) && isRow(end, header)) {
+            end++;
+        }
+        if (end - header < 2 || !visible.of(header + 1, header + 2).text().isEmpty()) {
+            return addText(header);
+        }
+        if (IntStream.range(header, end)
+                .allMatch(row -> visible.of(row, row + 1).text().length() <= LONGEST_ROW)) {
+            return addPassage(header, Math.max(end, structure.endOfParagraph(end - 1)), Kind.TABLE);
+        }
+        addPassage(header, header + 2, Kind.TEXT);
+        int row = header + 2;
+        while (row < end) {
+            addDependents(header, header + 2, lines.get(row));
+            row = addText(row);
+        }
+        return row;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the lines of a block share it
+    private boolean isRow(int line, int header) {
+        return structure.block(line) == structure.block(header)
+                && (line == header + 1 || article.text(line).indexOf('|') >= 0);
+    }
+
+    /** Keeps the definition of each reference link that is kept. */
+    private void addDefinitions() {
+        for (Inline link : markdown.inlines()) {
+            if (link.definition() >= 0) {
+                int first = structure.lineAt(
+                        markdown.blocks().get(link.definition()).start());
+                addDependents(first, structure.endOfBlock(first), lines.get(structure.lineAt(link.start())));
+            }
+        }
+    }
+}

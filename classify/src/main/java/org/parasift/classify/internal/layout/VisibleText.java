@@ -1,0 +1,125 @@
+package org.parasift.classify.internal.layout;
+
+import java.util.BitSet;
+import java.util.List;
+import org.parasift.classify.internal.markdown.Block;
+import org.parasift.classify.internal.markdown.Inline;
+import org.parasift.classify.internal.markdown.Markdown;
+import org.parasift.features.text.Chars;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/** Answers what a reader of the rendered Markdown sees in a range of an article. Plain text is its own rendering. */
+final class VisibleText {
+    private final Article article;
+    private final String source;
+    private final Markdown markdown;
+
+    /** The characters of links and images, including their syntax. */
+    private final BitSet linked = new BitSet();
+
+    /** The characters of their targets. */
+    private final BitSet targets = new BitSet();
+
+    /** The last result of a search for syntax, and where that search began. This keeps a pass over all lines linear. */
+    private int nextSyntax;
+
+    private int searchedFrom = Integer.MAX_VALUE;
+
+    VisibleText(Article article, Markdown markdown) {
+        this.article = article;
+        this.source = article.text();
+        this.markdown = markdown;
+        int linkedEnd = 0;
+        for (Inline inline : markdown.inlines()) {
+            if (isLink(inline)) {
+                targets.set(inline.contentEnd(), inline.end());
+                // A heading often links to itself.
+                if (!inline.destination().startsWith("#") || !isInHeading(inline)) {
+                    linked.set(Math.min(inline.end(), Math.max(linkedEnd, inline.start())), inline.end());
+                    linkedEnd = Math.max(linkedEnd, inline.end());
+                }
+            }
+        }
+    }
+
+    static boolean isLink(Inline inline) {
+        return inline.kind() == Inline.Kind.LINK || inline.kind() == Inline.Kind.IMAGE;
+    }
+
+    private boolean isInHeading(Inline inline) {
+        List<Block> blocks = markdown.blocks();
+        int block = Search.first(blocks, candidate -> candidate.end() > inline.start());
+        return block < blocks.size() && blocks.get(block).kind() == Block.Kind.HEADING;
+    }
+
+    /** Returns the visible text of some consecutive lines, with a space for each line break outside a link's target. */
+    MappedText of(int firstLine, int endLine) {
+        Paragraph first = article.paragraphs().get(firstLine);
+        if (endLine == firstLine + 1 && !hasSyntax(first)) {
+            return MappedText.copyOf(source, first.start(), first.end());
+        }
+        MappedText.Builder visible = new MappedText.Builder();
+        for (Paragraph line : article.paragraphs().subList(firstLine, endLine)) {
+            boolean atBreak = line.index() > firstLine && !targets.get(line.start() - 1);
+            if (atBreak) {
+                visible.separate(line.start());
+            }
+            for (int at = isPointer(line) ? line.start() : firstVisible(line); at < line.end(); at++) {
+                char c = source.charAt(at);
+                if (markdown.isSyntax(at) ? c == '>' && isPointer(line) : !(atBreak && Chars.isSpace(c))) {
+                    visible.append(c, at);
+                    atBreak = false;
+                }
+            }
+        }
+        return visible.build();
+    }
+
+    private boolean hasSyntax(Paragraph line) {
+        if (line.start() < searchedFrom || (nextSyntax >= 0 && line.start() > nextSyntax)) {
+            searchedFrom = line.start();
+            nextSyntax = markdown.nextSyntax(searchedFrom);
+        }
+        return nextSyntax >= 0 && nextSyntax < line.end();
+    }
+
+    private int firstVisible(Paragraph line) {
+        return markdown.nextVisible(line.start());
+    }
+
+    /** Plain text uses {@code >>} as an arrow far more often than Markdown nests quotations without a space. */
+    private boolean isPointer(Paragraph line) {
+        return source.startsWith(">>", line.start());
+    }
+
+    /** Returns whether a line starts with the marker of a block quote. */
+    boolean isQuoted(Paragraph line) {
+        return line.length() > 0
+                && source.charAt(line.start()) == '>'
+                && markdown.isSyntax(line.start())
+                && !isPointer(line);
+    }
+
+    /** Returns whether the article has a link or an image. */
+    boolean hasLinks() {
+        return !targets.isEmpty();
+    }
+
+    /** Returns whether a range of the source has a link or an image, and no words outside them but a list marker. */
+    boolean isOnlyLinks(int start, int end) {
+        if (start >= linked.length()) {
+            return false;
+        }
+        boolean found = false;
+        for (int at = start; at < end; at++) {
+            char c = source.charAt(at);
+            if (linked.get(at)) {
+                found = true;
+            } else if ((Chars.isLetter(c) || (found && Chars.isDigit(c))) && !markdown.isSyntax(at)) {
+                return false;
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,88 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.parasift.classify.Decision;
+import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.UnitLayout;
+import org.parasift.classify.internal.layout.UnitReader;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.unit.ScoredSegment;
+import org.parasift.classify.internal.unit.SegmentFinder;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/** Reads the segments from the spans of a table. A line that is dropped is one segment. */
+record UnitSegments(UnitReader reader) implements SegmentFinder {
+    /** An ordinary paragraph is reported in pieces only if one of them has this spam probability. */
+    private static final double SUSPECTED = 0.5;
+
+    @Override
+    public List<ScoredSegment> segments(Article article, UnitTable table) {
+        UnitLayout layout = Objects.requireNonNull(table.layout());
+        List<Span> spans = layout.spans();
+        List<ScoredSegment> segments = new ArrayList<>(spans.size());
+        int first = 0;
+        for (Paragraph line : article.paragraphs()) {
+            int end = first + 1;
+            while (end < spans.size() && spans.get(end).line() == line.index()) {
+                end++;
+            }
+            Unit result = table.ofLine(line.index());
+            List<ScoredSegment> parts =
+                    end - first == 1 || result.decision == Decision.DROP ? List.of() : parts(line, first, end, table);
+            if (parts.size() > 1) {
+                segments.addAll(parts);
+            } else {
+                segments.add(ScoredSegment.whole(line, table));
+            }
+            first = end;
+        }
+        return segments;
+    }
+
+    /** Merges the spans of a line that have one result, that overlap, or that are the story of an ordinary paragraph. */
+    @SuppressWarnings("ReferenceEquality") // spans with one result share their unit
+    private static List<ScoredSegment> parts(Paragraph line, int first, int end, UnitTable table) {
+        UnitLayout layout = Objects.requireNonNull(table.layout());
+        List<ScoredSegment> parts = new ArrayList<>();
+        for (int i = first; i < end; i++) {
+            Span span = layout.spans().get(i);
+            ScoredSegment part = ScoredSegment.of(line, span.start(), span.end(), table.ofSpan(i));
+            ScoredSegment last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
+            if (last != null
+                    && (span.start() < last.span().end()
+                            || (part.unit() == last.unit() && span.role() == Role.CONTENT)
+                            || (isAttached(span, layout) && isStory(last.unit()) && isStory(part.unit())))) {
+                parts.remove(parts.size() - 1);
+                part = ScoredSegment.of(
+                        line,
+                        Math.min(last.span().start(), span.start()),
+                        Math.max(last.span().end(), span.end()),
+                        Unit.moreLikeStory(last.unit(), part.unit()));
+            }
+            parts.add(part);
+        }
+        return parts;
+    }
+
+    /** Tests for a piece of an ordinary paragraph, other than its first. */
+    private static boolean isAttached(Span span, UnitLayout layout) {
+        return span.role() == Role.CONTENT
+                && layout.kind(span.unit()) == Piece.Kind.ATTACHED
+                && layout.pieces().get(span.unit()).start() > 0;
+    }
+
+    private static boolean isStory(Unit unit) {
+        return unit.decision != Decision.DROP && unit.prediction.spamProbability() < SUSPECTED;
+    }
+
+    @Override
+    public Article restoreLineBreaks(Article article) {
+        return reader.restoreLineBreaks(article);
+    }
+}
