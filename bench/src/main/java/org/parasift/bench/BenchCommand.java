@@ -42,6 +42,7 @@ import picocli.CommandLine.ScopeType;
             ReleaseCommand.class,
             RenderCommand.class,
             ScrapedCommand.class,
+            ScrapersCommand.class,
             SegmentsCommand.class,
             SparkCommand.class,
             TemplatesCommand.class,

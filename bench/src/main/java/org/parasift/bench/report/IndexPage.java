@@ -22,6 +22,7 @@ public record IndexPage(List<StoredReport> reports) {
     /** Reports are sorted by the first word of their name. The empty string stands for any that is not listed. */
     private static final List<String> ORDER = List.of(
             "peers",
+            "scrapers",
             "blind",
             "scraped",
             "segments",
