@@ -105,7 +105,7 @@
           <execution>
             <id>notices</id>
             <configuration>
-              <includedArtifacts>(?&lt;=:)(picocli|jsoup|commons-csv|dec|aircompressor|xz|apache-mime4j-core|aalto-xml|stax2-api)$</includedArtifacts>
+              <includedArtifacts>(?&lt;=:)(picocli|jsoup|commonmark|commonmark-ext-gfm-tables|commons-csv|dec|aircompressor|xz|apache-mime4j-core|aalto-xml|stax2-api)$</includedArtifacts>
               <overrideUrl combine.self="override"/>
             </configuration>
           </execution>
@@ -118,7 +118,7 @@
           <execution>
             <id>notices</id>
             <configuration>
-              <includeArtifactIds>picocli,jsoup,commons-csv,dec,aircompressor,xz,apache-mime4j-core,aalto-xml,stax2-api</includeArtifactIds>
+              <includeArtifactIds>picocli,jsoup,commonmark,commonmark-ext-gfm-tables,commons-csv,dec,aircompressor,xz,apache-mime4j-core,aalto-xml,stax2-api</includeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -155,6 +155,7 @@
                   <include>org.parasift:*</include>
                   <include>info.picocli:picocli</include>
                   <include>org.jsoup:jsoup</include>
+                  <include>org.commonmark:*</include>
                   <include>org.apache.commons:commons-csv</include>
                   <include>org.brotli:dec</include>
                   <include>io.airlift:aircompressor</include>

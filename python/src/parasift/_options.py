@@ -20,6 +20,7 @@ class Options(TypedDict, total=False):
         templates: A template file, or the result of learn_templates. Pass each article's site as well.
         drop_threshold: The spam probability at or above which a paragraph is removed.
         whole_lines: Whether to remove only complete lines. By default, boilerplate inside a line is removed too.
+        markdown: Whether the cleaned text of HTML is Markdown. Spans still refer to the extracted text.
     """
 
     model: str | os.PathLike[str] | None
@@ -38,10 +39,11 @@ class Options(TypedDict, total=False):
     templates: str | os.PathLike[str] | Templates | None
     drop_threshold: float | None
     whole_lines: bool
+    markdown: bool
 
 
 _FILES = ("model", "markup_model", "vectors", "templates")
-_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only", "whole_lines")
+_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only", "whole_lines", "markdown")
 _TOPIC_OPTIONS = ("any_topic", "topic_threshold", "keep_articles_with")
 
 

@@ -82,7 +82,10 @@ def cleaned(sent: Any, answer: bytes) -> Cleaned:
     original, index = _original(sent, result)
     ranges = ((index(row["start"]), index(row["end"]), row["reason"]) for row in result["spans"])
     spans = tuple(Span(start, end, original[start:end], reason) for start, end, reason in ranges)
-    return Cleaned(text, **attributes, spans=spans)
+    article = Cleaned(text, **attributes, spans=spans)
+    if "extracted" in result and len(spans) == article.removed and article.original != original:
+        vars(article)["_extracted"] = original  # spans cannot rebuild it from Markdown
+    return article
 
 
 def paragraphs(sent: Any, answer: bytes) -> list[Paragraph]:

@@ -25,7 +25,7 @@ class Cleaned:
     """A cleaned article.
 
     Attributes:
-        text: The text that remains. A failed article keeps its input.
+        text: The text that remains; for HTML with markdown=True, as Markdown. A failed article keeps its input.
         removed: The number of paragraphs and segments removed; 0 only if the text is unchanged.
         outcome: As in JSONL output, or "usual", "no-text" or "error".
         topic: "on-topic", "review", "off-topic" or "not-checked".
@@ -51,6 +51,8 @@ class Cleaned:
         """The text before cleaning, which offsets refer to. For HTML, it is the extracted text."""
         if len(self.spans) != self.removed:
             raise AttributeError("a result without spans has no original text")
+        if isinstance(extracted := vars(self).get("_extracted"), str):
+            return extracted
         pieces, kept_start, removed = [], 0, 0
         for span in self.spans:
             kept_end = span.start - removed

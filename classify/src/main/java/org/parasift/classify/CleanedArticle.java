@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -131,6 +132,13 @@ public final class CleanedArticle {
             removed = explainCuts();
         }
         return removed;
+    }
+
+    /** {@return a new set of the offsets in the original text that {@link #text()} lacks, without computing reasons} */
+    public BitSet removedOffsets() {
+        BitSet offsets = new BitSet();
+        cuts.forEach(cut -> offsets.set(cut.span.start(), cut.span.end()));
+        return offsets;
     }
 
     /** {@return the number of paragraphs that were removed as a whole, without computing reasons} */

@@ -50,6 +50,21 @@ public final class ArticleIO {
     }
 
     /**
+     * Cleans an HTML page or fragment, and writes what is kept as CommonMark with GFM tables. For files, see {@link
+     * ReadOptions#withMarkdown}.
+     *
+     * @param html the markup
+     * @param url the page's address, against which relative links are resolved; if it is empty, the declared one is used
+     * @param cleaner the cleaner
+     * @return Markdown with the words of {@code cleaner.clean(fromHtml(html)).text()}
+     */
+    public static String toMarkdown(String html, String url, ArticleCleaner cleaner) {
+        HtmlText.Parsed parsed = HtmlText.parsePage("", html, notice -> {}, true);
+        String address = url.isEmpty() ? parsed.page().metadata().url() : url;
+        return parsed.outline().orElseThrow().toMarkdown(cleaner.clean(parsed.page()), address);
+    }
+
+    /**
      * Interprets a string as the readers interpret a table cell or JSON field.
      *
      * @param value plain text, HTML, or a list of paragraphs in JSON or Python syntax
@@ -91,7 +106,8 @@ public final class ArticleIO {
     }
 
     /**
-     * Cleans all records and writes them as {@code parasift clean} does.
+     * Cleans all records and writes them as {@code parasift clean} does. HTML is written as Markdown if it was read
+     * {@linkplain ReadOptions#withMarkdown for that}.
      *
      * @param documents the records, which are consumed but not closed
      * @param cleaner the cleaner
@@ -112,6 +128,9 @@ public final class ArticleIO {
         JsonArray array = new JsonArray(format == OutputFormat.JSON, false);
         while (documents.hasNext()) {
             Document document = documents.next();
+            if (format == OutputFormat.TEXT) {
+                joined.expect(document);
+            }
             if (document instanceof Document.Text text) {
                 out.append(array.next(
                         joined.next(records.of(text, text.clean(cleaner), "").text())));

@@ -18,8 +18,8 @@ final class ClassifiedRows {
     private final CollectionAccumulator<TaskReport> reports;
 
     ClassifiedRows(Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
-        this.classifier =
-                new RowClassifier(model.value().cleaner(), model.value().hasSpans());
+        this.classifier = new RowClassifier(
+                model.value().cleaner(), model.value().hasSpans(), model.value().writesMarkdown());
         this.templateSites = model.value().templateSites();
         this.reports = reports;
     }

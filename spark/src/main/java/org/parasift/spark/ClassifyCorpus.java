@@ -22,6 +22,7 @@ import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.internal.LearningSummary;
+import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Console;
@@ -87,6 +88,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
     @Mixin
     private final WholeLinesOption wholeLines = new WholeLinesOption();
 
+    @Mixin
+    private final MarkdownOption markdown = new MarkdownOption();
+
     @Option(
             names = "--spans",
             description = "Add the column spans, with the index, start, end, reason and text of each removed paragraph"
@@ -115,6 +119,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             names = "--to",
             paramLabel = "OUT-FORMAT",
             defaultValue = "parquet",
+            preprocessor = MarkdownOption.NotAFormat.class,
             description = "parquet or jsonl (default: parquet).")
     private To to = To.PARQUET;
 
@@ -234,7 +239,8 @@ public final class ClassifyCorpus implements Callable<Integer> {
         Notices notices = new Notices();
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
-        String command = (articles.readOptions() + " " + partSize + " " + learnTemplates + " " + to + " "
+        ReadOptions options = articles.readOptions().withMarkdown(markdown.isSet());
+        String command = (options + " " + partSize + " " + learnTemplates + " " + to + " "
                         + ModelOption.fingerprint(read) + pages.text() + rescue.text() + wholeLines.text()
                         + (spans ? " spans" : "")
                         + (skipOffTopic ? " skip " + rejects : "") + " " + CorpusFile.checksum(files))
@@ -248,9 +254,14 @@ public final class ClassifyCorpus implements Callable<Integer> {
         TemplateCoverage coverage = new TemplateCoverage(typed("--templates").orElse(""), templateFile);
         CorpusRun run = new CorpusRun(
                 spark,
-                articles.readOptions(),
+                options,
                 SharedModel.of(
-                        shared, pages, rescue, coverage.sites(), CleaningOption.of(wholeLines.isSet(), spans), spark),
+                        shared,
+                        pages,
+                        rescue,
+                        coverage.sites(),
+                        CleaningOption.of(wholeLines.isSet(), spans, markdown.isSet()),
+                        spark),
                 output,
                 skipped,
                 to == To.PARQUET ? "parquet" : "json",

@@ -8,15 +8,20 @@ enum CleaningOption {
     /** Removes only complete lines. */
     WHOLE_LINES,
     /** Fills the column {@code spans}, which takes the time to find the reasons. */
-    SPANS;
+    SPANS,
+    /** Writes the cleaned text of HTML as Markdown. */
+    MARKDOWN;
 
-    static Set<CleaningOption> of(boolean wholeLines, boolean spans) {
+    static Set<CleaningOption> of(boolean wholeLines, boolean spans, boolean markdown) {
         Set<CleaningOption> options = EnumSet.noneOf(CleaningOption.class);
         if (wholeLines) {
             options.add(WHOLE_LINES);
         }
         if (spans) {
             options.add(SPANS);
+        }
+        if (markdown) {
+            options.add(MARKDOWN);
         }
         return options;
     }

@@ -44,6 +44,7 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     private final DoubleParam dropThreshold;
     private final BooleanParam wholeLines;
     private final BooleanParam spans;
+    private final BooleanParam markdown;
 
     /** Creates a stage that reads {@code text}, writes {@code parasift} and uses the built-in models. */
     public ParagraphTransformer() {
@@ -70,6 +71,8 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
                 ParamValidators.inRange(0, 1));
         this.wholeLines = new BooleanParam(uid, "wholeLines", "whether to remove only complete lines");
         this.spans = new BooleanParam(uid, "spans", "whether to list the removed text with offsets and reasons");
+        this.markdown = new BooleanParam(uid, "markdown", "whether to write the cleaned text of HTML as Markdown");
+        setDefault(markdown, false);
         setDefault(wholeLines, false);
         setDefault(spans, false);
         setDefault(templates, "");
@@ -201,6 +204,17 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return this;
     }
 
+    /** Returns the parameter for Markdown output. */
+    public BooleanParam markdown() {
+        return markdown;
+    }
+
+    /** Sets whether the field {@code cleaned} is Markdown for HTML. Offsets still refer to the extracted text. */
+    public ParagraphTransformer setMarkdown(boolean value) {
+        set(markdown, value);
+        return this;
+    }
+
     /** Registers the {@link SqlFunctions} with the current model, templates and other settings of this stage. */
     public void registerFunctions(SparkSession spark) {
         SqlFunctions.register(spark, broadcast(spark));
@@ -225,8 +239,8 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         MarkupChoice pages = (getOrDefault(model).isEmpty() || read.usesMarkup()) && !(Boolean) getOrDefault(textOnly)
                 ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
                 : MarkupChoice.TEXT_ONLY;
-        Set<CleaningOption> options =
-                CleaningOption.of((Boolean) getOrDefault(wholeLines), (Boolean) getOrDefault(spans));
+        Set<CleaningOption> options = CleaningOption.of(
+                (Boolean) getOrDefault(wholeLines), (Boolean) getOrDefault(spans), (Boolean) getOrDefault(markdown));
         return SharedModel.of(read, pages, Rescue.NONE, Set.of(), options, spark);
     }
 

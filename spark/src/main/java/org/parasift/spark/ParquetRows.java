@@ -161,9 +161,10 @@ final class ParquetRows implements Serializable {
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
         Document.Origin origin = new Document.Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
-                .withRows(List.of(members(row)), List.of())
-                .withPageIn(name, value);
-        return Document.of(name, texts.of(value, line), options.whole() || options.wholeRecords(), where, origin);
+                .withRows(List.of(members(row)), List.of());
+        String text = texts.of(value, line);
+        origin = options.markdown() ? origin.withStructureIn(name, value, text) : origin.withPageIn(name, value);
+        return Document.of(name, text, options.whole() || options.wholeRecords(), where, origin);
     }
 
     private List<JsonNode> json(Row row) {

@@ -3,6 +3,7 @@ package org.parasift.spark;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -28,16 +29,20 @@ import org.parasift.classify.WebPage;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.write.Decimals;
 import org.parasift.io.internal.write.Removals;
+import org.parasift.text.Article;
+import org.parasift.train.io.Site;
 
 /**
  * Classifies articles as the command line does and converts the result to column values. Owned by one task.
  *
  * @param withSpans whether to fill the column {@code spans}; otherwise it is null
+ * @param markdown whether HTML in the value of a column is written as Markdown; a record was read with or without that
  */
-record RowClassifier(ArticleCleaner cleaner, boolean withSpans) {
+record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown) {
     /** The size limit of a record in bytes, or of a text in characters. Each executor core may hold one. */
     static final int LARGEST = 64 << 20;
 
@@ -125,16 +130,17 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans) {
 
     /** Returns the values of {@link #COLUMNS} for a record. */
     Object[] classify(Document.Text document) {
-        return values(document.clean(cleaner), document.origin().page());
+        CleanedArticle result = document.clean(cleaner);
+        return values(result, document.cleanedText(result), document.origin().page());
     }
 
-    private Object[] values(CleanedArticle result, Optional<WebPage> page) {
+    private Object[] values(CleanedArticle result, String cleaned, Optional<WebPage> page) {
         Map<String, String> declared =
                 page.map(WebPage::metadata).orElse(PageMetadata.NONE).fields();
         OptionalDouble probability = result.topic().orElse(Topic.NOT_CHECKED).probability();
         return new Object[] {
             paragraphs(result),
-            result.text(),
+            cleaned,
             Removals.count(result),
             result.outcome() == Outcome.USUAL ? null : result.outcome().field(),
             "ok",
@@ -150,27 +156,18 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans) {
         };
     }
 
-    /** Returns the values of {@link #COLUMNS} for the value of a column. */
-    Object[] classify(@Nullable String text) {
+    /** Returns the values of {@link #COLUMNS} for the value of a column, whose site may be a URL. */
+    Object[] classify(@Nullable String text, @Nullable String site) {
         if (text == null) {
             return failed("no text");
         }
         if (text.length() > LARGEST) {
             return failed(tooLong(text));
         }
-        Optional<WebPage> page = page(text);
-        CleanedArticle result = clean(text, page);
-        return result.verdicts().isEmpty()
+        Cleaned cleaned = clean(text);
+        return cleaned.result.verdicts().isEmpty()
                 ? failed("no paragraph (expected a line that is not blank)")
-                : values(result, page);
-    }
-
-    private static Optional<WebPage> page(String value) {
-        return HtmlText.isPage(value) ? Optional.of(ArticleIO.fromHtml(value)) : Optional.empty();
-    }
-
-    private CleanedArticle clean(String value, Optional<WebPage> page) {
-        return page.map(cleaner::clean).orElseGet(() -> cleaner.clean(ArticleIO.fromValue(value)));
+                : values(cleaned.result, cleaned.text(site), cleaned.page);
     }
 
     /** Describes a text that exceeds {@link #LARGEST}. */
@@ -184,8 +181,25 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans) {
     }
 
     /** Cleans the value of a column: text, an HTML fragment or a page. */
-    CleanedArticle clean(String value) {
-        return clean(value, page(value));
+    Cleaned clean(String value) {
+        if (HtmlText.isPage(value)) {
+            HtmlText.Parsed parsed = HtmlText.parsePage("", value, notice -> {}, markdown);
+            return new Cleaned(cleaner.clean(parsed.page()), Optional.of(parsed.page()), parsed.outline());
+        }
+        Article article = ArticleIO.fromValue(value);
+        Optional<Outline> outline = markdown ? HtmlText.outlineOfFragment(value, article.text()) : Optional.empty();
+        return new Cleaned(cleaner.clean(article), Optional.empty(), outline);
+    }
+
+    /** A cleaned value, which has an outline if it is written as Markdown. */
+    record Cleaned(CleanedArticle result, Optional<WebPage> page, Optional<Outline> outline) {
+        /** Returns the cleaned text. Links are resolved against the URL that the page declares, or else the site's. */
+        String text(@Nullable String site) {
+            String address = page.map(own -> own.metadata().url())
+                    .filter(Site::isUrl)
+                    .orElse(Objects.requireNonNullElse(site, ""));
+            return outline.map(own -> own.toMarkdown(result, address)).orElseGet(result::text);
+        }
     }
 
     /** Returns the value of {@link #SPANS}. */

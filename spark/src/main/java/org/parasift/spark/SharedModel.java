@@ -109,6 +109,10 @@ final class SharedModel implements Serializable {
         return options.contains(CleaningOption.SPANS);
     }
 
+    boolean writesMarkdown() {
+        return options.contains(CleaningOption.MARKDOWN);
+    }
+
     ArticleCleaner cleaner() {
         ArticleCleaner cleaner = rescue.applyTo(ArticleCleaner.of(classifier()));
         return options.contains(CleaningOption.WHOLE_LINES) ? cleaner.wholeLines() : cleaner;

@@ -14,7 +14,6 @@ import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -50,12 +49,14 @@ public final class SqlFunctions {
     /** Spark allows one number of arguments per name, so the variants with a site have their own names. */
     static void register(SparkSession spark, Broadcast<SharedModel> shared) {
         UDF2<String, String, Row> judge = judge(shared);
-        UDF2<String, String, Row[]> classify =
-                (text, site) -> text == null ? null : RowClassifier.paragraphs(clean(shared, text, site));
+        UDF2<String, String, Row[]> classify = (text, site) -> text == null
+                ? null
+                : RowClassifier.paragraphs(clean(shared, text, site).result());
         UDF2<String, String, String> clean =
-                (text, site) -> text == null ? null : clean(shared, text, site).text();
-        UDF2<String, String, Row[]> spans =
-                (text, site) -> text == null ? null : RowClassifier.spans(clean(shared, text, site));
+                (text, site) -> text == null ? null : clean(shared, text, site).text(site);
+        UDF2<String, String, Row[]> spans = (text, site) -> text == null
+                ? null
+                : RowClassifier.spans(clean(shared, text, site).result());
         UDFRegistration udfs = spark.udf();
         udfs.register("parasift_judge", evaluatedOnce(functions.udf(withoutSite(judge), columns(shared))));
         udfs.register("parasift_classify", withoutSite(classify), RowClassifier.PARAGRAPHS);
@@ -84,7 +85,7 @@ public final class SqlFunctions {
     private static UDF2<String, String, Row> judge(Broadcast<SharedModel> shared) {
         int length = columns(shared).length();
         return (text, site) ->
-                RowFactory.create(Arrays.copyOf(rows(shared, site).classify(text), length));
+                RowFactory.create(Arrays.copyOf(rows(shared, site).classify(text, site), length));
     }
 
     private static StructType columns(Broadcast<SharedModel> shared) {
@@ -94,10 +95,11 @@ public final class SqlFunctions {
     private static RowClassifier rows(Broadcast<SharedModel> shared, @Nullable String site) {
         return new RowClassifier(
                 shared.value().cleaner().forSite(() -> Objects.requireNonNullElse(site, "")),
-                shared.value().hasSpans());
+                shared.value().hasSpans(),
+                shared.value().writesMarkdown());
     }
 
-    private static CleanedArticle clean(Broadcast<SharedModel> shared, String text, @Nullable String site) {
+    private static RowClassifier.Cleaned clean(Broadcast<SharedModel> shared, String text, @Nullable String site) {
         if (text.length() > RowClassifier.LARGEST) {
             throw new IllegalArgumentException(
                     RowClassifier.tooLong(text) + "; parasift_judge(text) gives such a text a status");

@@ -10,6 +10,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
+import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -39,7 +40,7 @@ public sealed interface Document {
         Article article =
                 whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
         if (!article.paragraphs().isEmpty()) {
-            return new Text(id, article, origin.withPageIn(id, origin.value()));
+            return new Text(id, article, origin.page().isPresent() ? origin : origin.withPageIn(id, origin.value()));
         }
         List<String> remarks = new ArrayList<>();
         if (HtmlText.isPage(origin.value())) {
@@ -75,15 +76,33 @@ public sealed interface Document {
      * @return an article, or a failure if the page shows no text
      */
     static Document ofPage(String id, String html, boolean whole, String where, Origin origin, Notices notices) {
+        return ofPage(id, html, whole, where, origin, notices, false);
+    }
+
+    /**
+     * Creates a record from a web page, optionally with the structure that Markdown output requires.
+     *
+     * @param id the record's name
+     * @param html the markup
+     * @param whole whether the page's text is one paragraph
+     * @param where the file and address, for messages
+     * @param origin the source of the record
+     * @param notices receives the warnings
+     * @param markdown whether to keep the page's structure
+     * @return an article, or a failure if the page shows no text
+     */
+    static Document ofPage(
+            String id, String html, boolean whole, String where, Origin origin, Notices notices, boolean markdown) {
         List<String> remarks = new ArrayList<>();
-        WebPage page = HtmlText.page(id, html, remarks::add);
+        HtmlText.Parsed parsed = HtmlText.parsePage(id, html, remarks::add, markdown);
+        WebPage page = parsed.page();
         if (page.article().paragraphs().isEmpty() && !remarks.isEmpty()) {
             return new Failed(id, where + ": no paragraph: " + remarks.get(0));
         }
         remarks.forEach(remark -> notices.add(remark, where));
         return whole || page.article().paragraphs().isEmpty()
-                ? of(id, page.article().text(), whole, where, origin.withPage(page))
-                : new Text(id, page.article(), origin.withPage(page));
+                ? of(id, page.article().text(), whole, where, origin.withPage(parsed))
+                : new Text(id, page.article(), origin.withPage(parsed));
     }
 
     /**
@@ -143,6 +162,25 @@ public sealed interface Document {
          */
         public CleanedArticle clean(ArticleCleaner cleaner) {
             return cleaner.with(this::configure).clean(article);
+        }
+
+        /**
+         * Returns the cleaned text in the form in which it is written.
+         *
+         * @param result the result of {@link #clean}
+         * @return Markdown if the record is HTML that was read {@linkplain ReadOptions#withMarkdown for it}, and otherwise
+         *     {@link CleanedArticle#text()}
+         */
+        public String cleanedText(CleanedArticle result) {
+            return origin.structure()
+                    .map(structure -> structure.toMarkdown(result, address()))
+                    .orElseGet(result::text);
+        }
+
+        /** The field {@code site} may hold a URL too, which is better than none. */
+        private String address() {
+            String url = url();
+            return url.isEmpty() ? members().getOrDefault("site", "") : url;
         }
 
         private Map<String, String> members() {
@@ -224,6 +262,7 @@ public sealed interface Document {
      * @param rows the record's table rows, in file order
      * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
      * @param page the markup and metadata, if the article is the text of a web page
+     * @param structure the structure, if the article is the text of HTML that was read for Markdown
      */
     record Origin(
             String file,
@@ -234,7 +273,8 @@ public sealed interface Document {
             Optional<JsonObject> json,
             List<TableRow> rows,
             List<Integer> paragraphs,
-            Optional<WebPage> page) {
+            Optional<WebPage> page,
+            Optional<PageStructure> structure) {
         /**
          * Copies the lists.
          *
@@ -247,10 +287,37 @@ public sealed interface Document {
          * @param rows the record's table rows, in file order
          * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
          * @param page the markup and metadata, if the article is the text of a web page
+         * @param structure the structure, if the article is the text of HTML that was read for Markdown
          */
         public Origin {
             rows = List.copyOf(rows);
             paragraphs = List.copyOf(paragraphs);
+        }
+
+        /**
+         * Creates the origin of an article that is not written as Markdown.
+         *
+         * @param file the file name
+         * @param folder the file's subfolder
+         * @param format the file's format
+         * @param byteOrderMark whether the file starts with one
+         * @param encoding the charset; empty for UTF-8
+         * @param json the record's JSON object, if it is one
+         * @param rows the record's table rows, in file order
+         * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
+         * @param page the markup and metadata, if the article is the text of a web page
+         */
+        public Origin(
+                String file,
+                String folder,
+                Format format,
+                boolean byteOrderMark,
+                String encoding,
+                Optional<JsonObject> json,
+                List<TableRow> rows,
+                List<Integer> paragraphs,
+                Optional<WebPage> page) {
+            this(file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, page, Optional.empty());
         }
 
         /**
@@ -281,7 +348,7 @@ public sealed interface Document {
          * @return a copy with these rows
          */
         public Origin withRows(List<TableRow> newRows, List<Integer> indices) {
-            return new Origin(file, folder, format, byteOrderMark, encoding, json, newRows, indices, page);
+            return new Origin(file, folder, format, byteOrderMark, encoding, json, newRows, indices, page, structure);
         }
 
         /**
@@ -291,7 +358,7 @@ public sealed interface Document {
          * @return a copy with this subfolder
          */
         public Origin in(String where) {
-            return new Origin(file, where, format, byteOrderMark, encoding, json, rows, paragraphs, page);
+            return new Origin(file, where, format, byteOrderMark, encoding, json, rows, paragraphs, page, structure);
         }
 
         /**
@@ -302,16 +369,44 @@ public sealed interface Document {
          * @return a copy with the page, or this origin if the value is not a page
          */
         public Origin withPageIn(String id, String value) {
-            return HtmlText.isPage(value) ? withPage(HtmlText.page(id, value)) : this;
+            return HtmlText.isPage(value) ? withPage(HtmlText.parsePage(id, value, notice -> {}, false)) : this;
         }
 
-        private Origin withPage(WebPage parsed) {
+        /**
+         * Attaches the structure of a field value that is HTML, and the markup too if it is a complete document.
+         *
+         * @param id the record's name
+         * @param value the value of the record's text field
+         * @param text the text that was extracted from the value
+         * @return a copy, which has no structure if the value is not HTML
+         */
+        public Origin withStructureIn(String id, String value, String text) {
+            // The text of an XML record may come from several elements, so it is never classified as a page.
+            return format != Format.XML && HtmlText.isPage(value)
+                    ? withPage(HtmlText.parsePage(id, value, notice -> {}, true))
+                    : with(page, HtmlText.outlineOfFragment(value, text));
+        }
+
+        private Origin withPage(HtmlText.Parsed parsed) {
+            return with(Optional.of(parsed.page()), parsed.outline());
+        }
+
+        private Origin with(Optional<WebPage> newPage, Optional<Outline> outline) {
             return new Origin(
-                    file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, Optional.of(parsed));
+                    file,
+                    folder,
+                    format,
+                    byteOrderMark,
+                    encoding,
+                    json,
+                    rows,
+                    paragraphs,
+                    newPage,
+                    outline.map(PageStructure::new));
         }
 
-        /** Returns the record's text field before any markup was removed. */
-        private String value() {
+        /** {@return the record's text field before any markup was removed, or an empty string if it has none} */
+        public String value() {
             int column = rows.size() == 1 ? rows.get(0).header().text() : -1;
             return column >= 0
                     ? rows.get(0).cell(column)

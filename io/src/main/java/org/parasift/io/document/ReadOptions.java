@@ -46,6 +46,7 @@ public final class ReadOptions implements Serializable {
         private boolean columns;
         private boolean emptyRows;
         private boolean blankRows;
+        private boolean markdown;
         private long firstLine = 1;
 
         Values copy() {
@@ -301,6 +302,21 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.blankRows = blankRows);
     }
 
+    /** {@return whether HTML keeps its structure, so that its cleaned text is written as Markdown} */
+    public boolean markdown() {
+        return values.markdown;
+    }
+
+    /**
+     * Returns a copy with the given {@link #markdown()}.
+     *
+     * @param markdown true to enable it
+     * @return the new options
+     */
+    public ReadOptions withMarkdown(boolean markdown) {
+        return with(copy -> copy.markdown = markdown);
+    }
+
     /**
      * Returns options for reading part of a JSONL file, keeping all columns.
      *
@@ -347,6 +363,7 @@ public final class ReadOptions implements Serializable {
                 + ", largestRecord=" + largestRecord() + ", largestRatio=" + largestRatio() + ", wholeRecords="
                 + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
                 + (blankRows() ? ", blankRows" : "")
+                + (markdown() ? ", markdown" : "")
                 + (emptyRows() ? ", emptyRows]" : "]");
     }
 }

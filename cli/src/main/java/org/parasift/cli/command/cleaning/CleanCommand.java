@@ -14,6 +14,7 @@ import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Option;
                   parasift clean articles.csv -o clean.csv --learn-templates --report removed.html
                   parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
                   parasift clean articles/ --out-dir clean/
+                  parasift clean pages/ --markdown --out-dir clean/
                   parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
@@ -53,8 +55,12 @@ public final class CleanCommand extends ArticleCommand {
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
+            preprocessor = MarkdownOption.NotAFormat.class,
             description = "text, csv, tsv, jsonl or json (default: from the suffix of -o, otherwise text).")
     private OutputFormat to = OutputFormat.TEXT;
+
+    @Mixin
+    private final MarkdownOption markdown = new MarkdownOption();
 
     @Option(
             names = "--out-dir",
@@ -132,6 +138,10 @@ public final class CleanCommand extends ArticleCommand {
 
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
+        check(
+                !markdown.isSet() || removed == null,
+                "--markdown and --removed cannot be combined, because 'restore' cannot rebuild a text from Markdown");
+        input.readForMarkdown(markdown.isSet());
         if (folder == null) {
             folder = output.takeFolder().orElse(null);
         }

@@ -12,6 +12,7 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
 
 /**
  * What the Python package asks {@code clean} to do with one JSON record.
@@ -59,7 +60,14 @@ record ClientRequest(boolean classify, boolean details, boolean page, boolean ut
         String html = utf8 ? new String(bytes, StandardCharsets.UTF_8) : decode(bytes, record.id());
         ReadOptions options = input.readOptions();
         String id = record.id();
-        Document parsed = Document.ofPage(id, html, options.whole() || options.wholeRecords(), id, record.origin());
+        Document parsed = Document.ofPage(
+                id,
+                html,
+                options.whole() || options.wholeRecords(),
+                id,
+                record.origin(),
+                new Notices(),
+                options.markdown());
         return parsed instanceof Document.Text text
                 ? text
                 : new Document.Text(id, ParagraphSplitter.split(id, ""), record.origin());

@@ -45,7 +45,7 @@ final class FolderNames {
     }
 
     Name of(Document document) {
-        String byId = files.name(document);
+        String byId = byId(document);
         if (!(document instanceof Document.Text text) || text.origin().file().equals(Documents.STANDARD_INPUT)) {
             return new Name(byId, false, Optional.empty());
         }
@@ -57,6 +57,15 @@ final class FolderNames {
         }
         Optional<String> obstacle = obstacle(text.origin());
         return new Name(hasOwnName && obstacle.isEmpty() ? own : byId, obstacle.isEmpty(), obstacle);
+    }
+
+    /** Only a record that is written as Markdown gets its suffix, because other text is not escaped. */
+    private String byId(Document document) {
+        String name = files.name(document);
+        boolean markdown = format == OutputFormat.TEXT
+                && document instanceof Document.Text text
+                && text.origin().structure().isPresent();
+        return markdown ? name.substring(0, name.length() - format.suffix().length()) + ".md" : name;
     }
 
     private boolean isSource(String name, Path source) {

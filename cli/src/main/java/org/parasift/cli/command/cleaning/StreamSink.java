@@ -55,6 +55,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     @Override
     public void write(Document document, CleanedRecord cleaned) throws IOException {
         Entry entry = cleaned.entry().get();
+        joined.expect(document);
         emit(spans == null && format == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
         cleaning.tally().add(document, cleaned);
     }
@@ -66,6 +67,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
 
     @Override
     public void skip(Document document) throws IOException {
+        joined.expect(document);
         records.skip(document, text -> text.clean(cleaning.cleaner()));
         cleaning.tally().add(document, CleanedRecord.SKIPPED);
     }

@@ -41,6 +41,12 @@ public final class InputOptions extends ArticleOptions {
     public boolean emptyRows;
 
     private boolean onePerRecord;
+    private boolean markdown;
+
+    /** Sets whether HTML is read with the structure that Markdown output requires. */
+    public void readForMarkdown(boolean value) {
+        markdown = value;
+    }
 
     /** Reads every record as one text of one paragraph, even if it is blank or belongs to an article. */
     public void readWholeRecords() {
@@ -50,8 +56,10 @@ public final class InputOptions extends ArticleOptions {
 
     @Override
     public ReadOptions readOptions() {
-        ReadOptions options =
-                super.readOptions().withLargestRatio(Math.max(1, largestRatio)).withEmptyRows(emptyRows);
+        ReadOptions options = super.readOptions()
+                .withLargestRatio(Math.max(1, largestRatio))
+                .withEmptyRows(emptyRows)
+                .withMarkdown(markdown);
         return onePerRecord ? options.withWhole(true).withArticle("").withBlankRows(true) : options;
     }
 

@@ -270,6 +270,11 @@ final class DeclaredMetadata {
         return PageAddresses.comparable(resolve(url, ""));
     }
 
+    /** Returns the target of the base element, or an empty string. */
+    String base() {
+        return tag("<base>");
+    }
+
     /** Resolves a relative URL against the base element and the first absolute URL of the page, if there is one. */
     private String resolve(String url, String declared) {
         if (url.isEmpty() || url.contains("://")) {

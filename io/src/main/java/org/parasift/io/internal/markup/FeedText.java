@@ -31,12 +31,16 @@ final class FeedText {
 
     /** Text that must not be read as markup again. */
     static final class Decoded extends TextNode {
-        /** Whether every line break is known to end a paragraph. */
-        final boolean lines;
+        /** The markup that the text was extracted from, or an empty string. */
+        final String html;
 
-        Decoded(String text, boolean lines) {
+        Decoded(String text) {
+            this(text, "");
+        }
+
+        Decoded(String text, String html) {
             super(text);
-            this.lines = lines;
+            this.html = html;
         }
     }
 
@@ -80,20 +84,24 @@ final class FeedText {
             boolean xhtml = type.contains("xhtml")
                     || (!END_TAG.matcher(element.ownText()).find()
                             && element.stream().skip(1).allMatch(child -> Tag.isKnownTag(name(child))));
-            return xhtml ? new Decoded(HtmlText.of(asPage(element)), true) : new TextNode(text);
+            if (!xhtml) {
+                return new TextNode(text);
+            }
+            String page = asPage(element);
+            return new Decoded(HtmlText.of(page), page);
         }
         if (type.matches("(image|audio|video)/.*|application/(?!.*ml).*")) {
-            return new Decoded("", false); // Base64
+            return new Decoded(""); // Base64
         }
         if (type.equals("text") || type.startsWith("text/plain")) {
-            return new Decoded(text, false);
+            return new Decoded(text);
         }
         String html = escapeProse(text);
         if (START_TAG.matcher(html).find() || html.contains("<!--")) {
-            return new Decoded(HtmlText.ofFragment(html), true);
+            return new Decoded(HtmlText.ofFragment(html), html);
         }
         boolean plain = type.isEmpty() && name(item).equals("entry");
-        return new Decoded(plain ? text : Parser.unescapeEntities(text, true), false);
+        return new Decoded(plain ? text : Parser.unescapeEntities(text, true));
     }
 
     /** Escapes angle brackets that start no tag, as in {@code <name withheld>}. */

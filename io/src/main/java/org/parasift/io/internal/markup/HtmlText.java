@@ -2,6 +2,7 @@ package org.parasift.io.internal.markup;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -15,7 +16,10 @@ import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
 import org.jsoup.parser.Tag;
 import org.jsoup.select.NodeFilter;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.WebPage;
+import org.parasift.io.internal.markdown.Outline;
+import org.parasift.io.internal.markdown.OutlineBuilder;
 import org.parasift.text.ParagraphSplitter;
 
 /**
@@ -49,7 +53,7 @@ public final class HtmlText {
     public static String of(String html) {
         return html.contains("articleBody")
                 ? page("", html).article().text()
-                : read(parse(html), new Visibility(html), false).text.text();
+                : read(parse(html), new Visibility(html), false, false).text.text();
     }
 
     /** Returns the text of a page or fragment with its structure and metadata. */
@@ -59,6 +63,14 @@ public final class HtmlText {
 
     /** Reads a page, and tells {@code notices} about text that is in the page's data but not displayed. */
     public static WebPage page(String id, String html, Consumer<String> notices) {
+        return parsePage(id, html, notices, false).page();
+    }
+
+    /** A page, with its outline if one was requested. */
+    public record Parsed(WebPage page, Optional<Outline> outline) {}
+
+    /** Reads a page as {@link #page(String, String, Consumer)} does, and records its outline in the same pass if asked. */
+    public static Parsed parsePage(String id, String html, Consumer<String> notices, boolean outlined) {
         Document page = parse(html);
         DeclaredMetadata declared = new DeclaredMetadata(id);
         page.filter((node, depth) -> {
@@ -68,19 +80,21 @@ public final class HtmlText {
             return node.nameIs("svg") ? NodeFilter.FilterResult.SKIP_ENTIRELY : NodeFilter.FilterResult.CONTINUE;
         });
         Visibility visibility = new Visibility(html);
-        Lines lines = read(page, visibility, false);
+        Lines lines = read(page, visibility, false, outlined);
         String body = declared.body();
         // Templates often escape HTML that is already escaped.
         String plain = Parser.unescapeEntities(Parser.unescapeEntities(body, true), true);
         PageData.Rest rest = new PageData(lines.text.text(), notices)
                 .rest(page, hasTag(plain) ? ofFragment(plain) : plain, declared.headline());
         if (!rest.text().isEmpty()) {
-            lines = new Lines(visibility, false);
+            lines = new Lines(visibility, false, outlined);
             lines.rest = rest;
             page.filter(lines);
         }
-        return lines.structure.build(
-                id, lines.text.text(), declared.metadata(), declared.titles(), declared.description(), body);
+        String text = lines.text.text();
+        return new Parsed(
+                lines.structure.build(id, text, declared.metadata(), declared.titles(), declared.description(), body),
+                Optional.ofNullable(lines.outline).map(outline -> outline.build(text, declared.base())));
     }
 
     private static Document parse(String html) {
@@ -91,11 +105,11 @@ public final class HtmlText {
         return Jsoup.parse(html, "", parser);
     }
 
-    private static Lines read(Document page, Visibility visibility, boolean looseLines) {
-        Lines lines = new Lines(visibility, looseLines);
+    private static Lines read(Document page, Visibility visibility, boolean looseLines, boolean outlined) {
+        Lines lines = new Lines(visibility, looseLines, outlined);
         page.filter(lines);
         if (visibility.reveal()) {
-            lines = new Lines(visibility, looseLines);
+            lines = new Lines(visibility, looseLines, outlined);
             page.filter(lines);
         }
         return lines;
@@ -125,8 +139,24 @@ public final class HtmlText {
 
     /** Returns the text of a value that is known to be HTML. */
     static String ofFragment(String value) {
+        return readFragment(value, false).text.text();
+    }
+
+    /**
+     * Returns the outline of a value that is not a page, if it is HTML and was converted to the given text. Markdown with a
+     * stray tag has none.
+     */
+    public static Optional<Outline> outlineOfFragment(String value, String text) {
+        if (text.equals(value) || !hasTag(value) || (!isAllHtml(value) && LiteralText.isMarkdown(value))) {
+            return Optional.empty();
+        }
+        Lines lines = readFragment(LiteralText.withEscapedBrackets(value, isAllHtml(value)), true);
+        return Optional.ofNullable(lines.outline).map(outline -> outline.build(lines.text.text(), ""));
+    }
+
+    private static Lines readFragment(String value, boolean outlined) {
         String html = BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>";
-        return read(parse(html), new Visibility(html), true).text.text();
+        return read(parse(html), new Visibility(html), true, outlined);
     }
 
     /** Returns whether a value is a complete HTML document rather than text or a fragment. */
@@ -165,6 +195,8 @@ public final class HtmlText {
     private static final class Lines implements NodeFilter {
         final TextLines text = new TextLines();
         final WebPage.Builder structure = new WebPage.Builder();
+        /** Null unless Markdown is written. */
+        final @Nullable OutlineBuilder outline;
         /** The part of the story that is still to be inserted. */
         PageData.Rest rest = PageData.Rest.NONE;
 
@@ -176,7 +208,8 @@ public final class HtmlText {
         /** The depth of the outermost open element that keeps line breaks, or -1. */
         private int preformatted = -1;
 
-        Lines(Visibility visibility, boolean looseLines) {
+        Lines(Visibility visibility, boolean looseLines, boolean outlined) {
+            this.outline = outlined ? new OutlineBuilder() : null;
             this.visibility = visibility;
             this.looseLines = looseLines;
         }
@@ -209,6 +242,9 @@ public final class HtmlText {
                     text.add(tag.equals("q") ? "\u201C" : "");
                 }
                 structure.open(tag, names(element), block);
+                if (outline != null) {
+                    outline.open(element, block, text.line().length());
+                }
                 if (element.attributesSize() > 0) {
                     addTargets(element);
                 }
@@ -226,6 +262,9 @@ public final class HtmlText {
                     text.end(element);
                 }
                 structure.close();
+                if (outline != null) {
+                    outline.close(element, blocks.get(depth), text.line().length());
+                }
                 preformatted = preformatted == depth ? -1 : preformatted;
                 if (blocks.get(depth) && text.length() >= rest.offset()) {
                     insertRest(element.nameIs("p") ? names(element) : "");
@@ -249,6 +288,7 @@ public final class HtmlText {
                 structure.open("p", names, true);
                 addRun(paragraph);
                 endBlock();
+                breakLine();
                 structure.close();
             });
             rest = PageData.Rest.NONE;
@@ -277,8 +317,8 @@ public final class HtmlText {
             for (int i = 0; i < lines.length; i++) {
                 addRun(lines[i]);
                 if (i < lines.length - 1) {
-                    text.endLine();
-                    structure.endLine(text.length());
+                    endLine(false);
+                    breakLine();
                 }
             }
         }
@@ -288,11 +328,33 @@ public final class HtmlText {
             text.add(length == 0 && !words.isEmpty() ? " " : words);
             structure.text(length);
             visibility.saw(words);
+            if (outline != null) {
+                outline.text(words);
+            }
         }
 
         private void endBlock() {
-            text.endBlock();
+            endLine(true);
+        }
+
+        private void endLine(boolean endsBlock) {
+            String source =
+                    outline == null || text.line().isEmpty() ? "" : text.line().toString();
+            if (endsBlock) {
+                text.endBlock();
+            } else {
+                text.endLine();
+            }
             structure.endLine(text.length());
+            if (outline != null) {
+                outline.endLine(source, text.length());
+            }
+        }
+
+        private void breakLine() {
+            if (outline != null) {
+                outline.lineBreak(true);
+            }
         }
 
         private static boolean has(String style, Pattern declaration) {

@@ -54,6 +54,12 @@ final class LiteralText {
             + "|\\]\\([^\\s()<>\\]]++\\)"
             + "|^[ \\t]++(?=(?:[-*+]|\\d{1,9}[.)]) )");
 
+    /** A heading, list item, quotation, table row or fence, bold text, or a link. */
+    private static final Pattern MARKDOWN =
+            Pattern.compile("(?m)^(?:#{1,6} |[-*>|] |```)|\\*\\*\\w|\\]\\((?:https?:|/)");
+
+    private static final Pattern ESCAPED_BRACKET = Pattern.compile("(?i)&(?:lt|#0*+60|#x0*+3c)");
+
     private final String value;
     private final BitSet literal = new BitSet();
 
@@ -76,6 +82,26 @@ final class LiteralText {
         }
         text.markBrackets(html || text.hasManyBlocks());
         return text.literal.isEmpty() ? conversion.apply(value) : restore(conversion.apply(text.masked()));
+    }
+
+    /** Replaces the angle brackets that are not tags with character references. See {@link #convert} for {@code html}. */
+    static String withEscapedBrackets(String value, boolean html) {
+        LiteralText text = new LiteralText(value);
+        text.markBrackets(html || text.hasManyBlocks());
+        StringBuilder escaped = new StringBuilder();
+        int done = 0;
+        for (int at = text.literal.nextSetBit(0); at >= 0; at = text.literal.nextSetBit(at + 1)) {
+            escaped.append(value, done, at).append("&lt;");
+            done = at + 1;
+        }
+        return escaped.append(value, done, value.length()).toString();
+    }
+
+    /** Returns whether a value is Markdown with stray tags. One that escapes an angle bracket is HTML. */
+    static boolean isMarkdown(String value) {
+        return MARKDOWN.matcher(value).find()
+                && !ESCAPED_BRACKET.matcher(value).find()
+                && !new LiteralText(value).hasManyBlocks();
     }
 
     /** Returns whether a text starts with a comment or the tag of a standard element. */

@@ -141,6 +141,11 @@ final class TextLines {
         return end - start;
     }
 
+    /** Returns the current line, whose whitespace is not collapsed yet. It changes with the next call. */
+    CharSequence line() {
+        return line;
+    }
+
     /** Returns the length of the completed lines. */
     int length() {
         return text.length();

@@ -68,8 +68,12 @@ public final class XmlText {
 
     private XmlText() {}
 
-    /** An article with its id, which may be empty, and its other columns. */
-    public record Article(String id, String text, Map<String, String> fields) {
+    /** An article with its id, which may be empty, its other columns, and the HTML that its text was extracted from. */
+    public record Article(String id, String text, Map<String, String> fields, List<String> html) {
+        public Article(String id, String text, Map<String, String> fields) {
+            this(id, text, fields, List.of());
+        }
+
         public Article(String id, String text) {
             this(id, text, Map.of());
         }
@@ -126,7 +130,7 @@ public final class XmlText {
         if (records.size() < 2 && !row) {
             Article article = article(root, content(root, false), Set.of());
             // A file that is one article is named after the file.
-            articles.add(only ? new Article("", article.text(), article.fields()) : article);
+            articles.add(only ? new Article("", article.text(), article.fields(), article.html()) : article);
             return;
         }
         Set<Element> separate = new HashSet<>(records);
@@ -165,7 +169,8 @@ public final class XmlText {
         return new Article(
                 id.isEmpty() ? fields.getOrDefault("guid", fields.getOrDefault("id", "")) : id,
                 lines.text.text(),
-                fields);
+                fields,
+                lines.html);
     }
 
     /**
@@ -212,6 +217,7 @@ public final class XmlText {
 
     private static final class Lines implements NodeFilter {
         final TextLines text = new TextLines();
+        final List<String> html = new ArrayList<>();
 
         /** The open block elements. */
         private final Deque<Element> blocks = new ArrayDeque<>();
@@ -249,7 +255,9 @@ public final class XmlText {
         private void add(TextNode words) {
             String all = LINE_END.matcher(words.getWholeText()).replaceAll("\n");
             String extracted = words instanceof FeedText.Decoded ? all : HtmlText.ofValue(all);
-            if (!extracted.equals(all) || (words instanceof FeedText.Decoded decoded && decoded.lines)) {
+            String source = words instanceof FeedText.Decoded decoded ? decoded.html : extracted.equals(all) ? "" : all;
+            if (!source.isEmpty()) {
+                html.add(source);
                 addLines(extracted);
                 return;
             }

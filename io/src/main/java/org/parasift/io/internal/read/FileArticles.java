@@ -77,7 +77,13 @@ final class FileArticles extends DocumentReader {
                 }
             });
             columns.put("text", article.text());
-            add(id, article.text(), origin(format).withRows(List.of(TableRow.of(columns)), List.of()));
+            Document.Origin origin = origin(format).withRows(List.of(TableRow.of(columns)), List.of());
+            if (options.markdown() && !article.html().isEmpty()) {
+                // Empty paragraphs separate the parts, and mark the whole as HTML.
+                String fragment = "<p></p>" + String.join("<p></p>", article.html()) + "<p></p>";
+                origin = origin.withStructureIn(id, fragment, article.text());
+            }
+            add(id, article.text(), origin);
         }
     }
 
@@ -111,7 +117,8 @@ final class FileArticles extends DocumentReader {
     }
 
     private void addPage(String id, String html) {
-        documents.add(Document.ofPage(id, html, options.whole(), InputFiles.shown(name), origin(format), notices));
+        documents.add(Document.ofPage(
+                id, html, options.whole(), InputFiles.shown(name), origin(format), notices, options.markdown()));
     }
 
     private void readText(byte[] bytes) {

@@ -131,7 +131,8 @@ final class Records extends DocumentReader {
         if (options.wholeRecords() && !options.whole() && text.strip().lines().count() > 1) {
             notices.add("several lines classified as one text, as in training", where);
         }
-        Document document = Document.of(id, text, options.whole() || options.wholeRecords(), where, origin);
+        Document.Origin marked = options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin;
+        Document document = Document.of(id, text, options.whole() || options.wholeRecords(), where, marked);
         return document instanceof Document.Failed failure
                 ? new Document.Failed(
                         id, failure.reason(), record.json().map(this::source).orElse(""), rows)

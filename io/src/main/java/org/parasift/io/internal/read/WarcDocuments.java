@@ -177,7 +177,13 @@ final class WarcDocuments extends DocumentReader {
         String where = InputFiles.shown(name) + ": " + id;
         if (page) {
             return Optional.of(Document.ofPage(
-                    id, response(content, charset), options.whole(), where, origin(Format.WARC), notices));
+                    id,
+                    response(content, charset),
+                    options.whole(),
+                    where,
+                    origin(Format.WARC),
+                    notices,
+                    options.markdown()));
         }
         boolean known = Charsets.ofLabel(charset).isPresent()
                 || Charsets.whyUnavailable(charset).isPresent();

@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.PageMetadata;
+import org.parasift.classify.WebPage;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.markdown.FrontMatter;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.TableRow;
@@ -63,7 +66,11 @@ public final class CleanedRecords {
         if (omits(result)) {
             return new Entry("", options.logged ? RemovedRecord.omitted(text, result.removed(), file, json) : "");
         }
-        String rest = result.text();
+        String rest = text.cleanedText(result);
+        if (!json && !file.isEmpty() && text.origin().structure().isPresent()) {
+            rest = FrontMatter.before(
+                    rest, text.origin().page().map(WebPage::metadata).orElse(PageMetadata.NONE));
+        }
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String plain = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest + (lineEnded ? "" : "\n");
         return new Entry(
@@ -132,7 +139,7 @@ public final class CleanedRecords {
         List<Integer> paragraphs = text.origin().paragraphs();
         String head = into.begin(text, rows);
         String where = text.origin().file() + ": " + text.id();
-        String rest = result.text();
+        String rest = text.cleanedText(result);
         StringBuilder out = new StringBuilder(head);
         for (int i = 0; i < rows.size(); i++) {
             String cell = paragraphs.isEmpty() ? rest : paragraphCell(rows.get(i), paragraphs.get(i), result);

@@ -53,7 +53,7 @@ public record DetailedRecords(String dropLabel) {
                         .put("reason", span.reason()))
                 .toList();
         JsonWriter ours = start(document, result).put("removed", spans.size()).put("spans", spans);
-        return JsonRecords.done(document, Optional.of(result.text()), ours);
+        return JsonRecords.done(document, Optional.of(document.cleanedText(result)), ours);
     }
 
     private static JsonWriter start(Document.Text document, CleanedArticle result) {

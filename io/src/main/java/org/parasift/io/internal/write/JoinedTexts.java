@@ -1,9 +1,15 @@
 package org.parasift.io.internal.write;
 
-/** Joins consecutive texts. Each starts on a new line, and only the first keeps its byte order mark. */
+import org.parasift.io.document.Document;
+
+/**
+ * Joins consecutive texts. Each starts on a new line, and only the first keeps its byte order mark. From the first record
+ * in Markdown on, a blank line separates them, because a text would otherwise continue the last paragraph or table.
+ */
 public final class JoinedTexts {
     private boolean first;
     private boolean lineOpen;
+    private boolean markdown;
 
     /** Creates a joiner; {@code lineOpen} says that earlier output ends in mid-line. */
     public JoinedTexts(boolean first, boolean lineOpen) {
@@ -11,9 +17,16 @@ public final class JoinedTexts {
         this.lineOpen = lineOpen;
     }
 
+    /** Notes the next record, whether its text follows or an interrupted run has written it. */
+    public void expect(Document document) {
+        markdown |= document instanceof Document.Text text
+                && text.origin().structure().isPresent();
+    }
+
     /** Returns the output for the next text. */
     public String next(String text) {
-        String joined = (lineOpen ? "\n" : "") + (!first && text.startsWith("\uFEFF") ? text.substring(1) : text);
+        String separator = (lineOpen ? "\n" : "") + (markdown && !first && !text.isEmpty() ? "\n" : "");
+        String joined = separator + (!first && text.startsWith("\uFEFF") ? text.substring(1) : text);
         lineOpen = joined.isEmpty() ? lineOpen : !joined.endsWith("\n");
         first = false;
         return joined;
