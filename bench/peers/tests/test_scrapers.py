@@ -10,8 +10,8 @@ import pytest
 import scrapers
 
 STORY = [
-    "Russia and Ukraine exchanged 200 prisoners of war on Friday after talks in Istanbul, both of the governments said.",
-    "The swap was mediated by Turkey, whose foreign minister urged the two sides to agree on a ceasefire by the winter.",
+    "Russia and Ukraine exchanged 200 prisoners of war on Friday after talks in Istanbul, both governments said.",
+    "The swap was mediated by Turkey, whose foreign minister urged the two sides to agree on a ceasefire by winter.",
 ]
 PAGE = (
     "<html lang='en'><body><nav><a href='/'>Home</a></nav><script>hidden()</script><article><h1>Talks</h1>"
