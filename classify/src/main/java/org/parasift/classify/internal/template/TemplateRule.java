@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.template;
 
+import java.util.regex.Pattern;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
@@ -23,7 +24,9 @@ final class TemplateRule {
     private static final int FEW_STORIES = 2;
 
     /** Sub-headings, datelines and stock sentences are shorter than this. */
-    private static final int LONG_CHARS = 100;
+    private static final int LONG_CHARS = 70;
+
+    private static final Pattern SENTENCE_END = Pattern.compile("[.!?…。！？।؟۔][\\p{Pi}\\p{Pf}\"')]*$");
 
     /** Lines that differ from the observed ones match too, so these must be more likely spam than not. */
     private static final double PATTERN_THRESHOLD = 0.5;
@@ -80,13 +83,21 @@ final class TemplateRule {
             }
             return related ? 0.2 : 0.1;
         }
+        // A story does not end with a sub-heading, so this is a sign-off.
+        if (frequent
+                && !related
+                && line.place() == Place.CLOSING
+                && !SENTENCE_END.matcher(line.line()).find()) {
+            return 0.02;
+        }
         if (frequent && !related && line.counts().maxLength() >= LONG_CHARS) {
             return 0.2;
         }
         if (line.place() == Place.INSIDE) {
             return related ? 0.7 : 0.5;
         }
-        return related ? 0.5 : 0.25;
+        boolean mayBeHeadline = line.place() == Place.OPENING && !frequent;
+        return related || mayBeHeadline ? 0.5 : 0.25;
     }
 
     private static boolean isInFewStories(LineCounts counts) {
