@@ -230,6 +230,14 @@ class TemplateLearnerTest {
     }
 
     @Test
+    void aLongLineThatEndsNearlyEveryArticleGoesWhateverItsWording() throws IOException {
+        String footer =
+                "Two brothers founded the harbour almanac in 1871, and their family printed it until the flood.";
+        assertThat(dropped(with(Briefs.stories(12, "Ukrain|Russia"), 11, 3, i -> footer)))
+                .containsExactly(footer);
+    }
+
+    @Test
     void aShortFooterInTheSamePlaceIsRemoved() throws IOException {
         String footer = "Our war coverage is free to all thanks to our members.";
         assertThat(dropped(with(Briefs.stories(30, "Ukrain|Russia"), 29, 3, i -> footer)))

@@ -20,6 +20,9 @@ final class TemplateRule {
 
     private static final double FREQUENT_FRACTION = 0.25;
 
+    /** A background sentence rarely ends this fraction of a site's stories. */
+    private static final double FOOTER_FRACTION = 0.75;
+
     /** A line in fewer distinct stories may belong to versions of one. */
     private static final int FEW_STORIES = 2;
 
@@ -76,19 +79,15 @@ final class TemplateRule {
 
     private static double thresholdOfPlace(Candidate line) {
         boolean related = line.overlap() >= RELATED_OVERLAP;
-        boolean frequent = isFrequent(line.counts());
+        boolean frequent = isInFraction(line.counts(), FREQUENT_FRACTION);
+        if (!related && isFooter(line)) {
+            return 0.001;
+        }
         if (line.place() == Place.DETACHED) {
             if (frequent) {
                 return 0.05;
             }
             return related ? 0.2 : 0.1;
-        }
-        // A story does not end with a sub-heading, so this is a sign-off.
-        if (frequent
-                && !related
-                && line.place() == Place.CLOSING
-                && !SENTENCE_END.matcher(line.line()).find()) {
-            return 0.02;
         }
         if (frequent && !related && line.counts().maxLength() >= LONG_CHARS) {
             return 0.2;
@@ -100,13 +99,25 @@ final class TemplateRule {
         return related || mayBeHeadline ? 0.5 : 0.25;
     }
 
+    /** Recognizes a footer by its place alone, because the model may not know the wording of its language. */
+    private static boolean isFooter(Candidate line) {
+        if (line.place() != Place.CLOSING && line.place() != Place.DETACHED) {
+            return false;
+        }
+        // A story does not end with a sub-heading, so this is a sign-off.
+        if (line.place() == Place.CLOSING && !SENTENCE_END.matcher(line.line()).find()) {
+            return isInFraction(line.counts(), FREQUENT_FRACTION);
+        }
+        return line.counts().maxLength() >= LONG_CHARS && isInFraction(line.counts(), FOOTER_FRACTION);
+    }
+
     private static boolean isInFewStories(LineCounts counts) {
         return counts.weight() < FEW_STORIES * ArticleLines.UNIT;
     }
 
-    private static boolean isFrequent(LineCounts counts) {
+    private static boolean isInFraction(LineCounts counts, double fraction) {
         return counts.weight() >= FREQUENT_STORIES * ArticleLines.UNIT
-                && counts.weight() >= FREQUENT_FRACTION * counts.site().weight();
+                && counts.weight() >= fraction * counts.site().weight();
     }
 
     /** Multiplies the odds of a score by the factor that moves the threshold to even odds. */
