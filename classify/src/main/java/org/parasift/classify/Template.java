@@ -46,8 +46,7 @@ public record Template(
     }
 
     /**
-     * Creates a template. The site is stored in lower case, and a URL as its host without {@code www.}. The URL of a
-     * web archive or redirector stands for the site that it embeds. If it embeds none, the template applies to every site.
+     * Creates a template. The site is stored in lower case, and a URL as its host without {@code www.}.
      *
      * @param site the site's name or any URL on it
      * @param line an example of the line

@@ -7,6 +7,7 @@ import org.parasift.classify.internal.template.ArticleLines;
 import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
 import org.parasift.classify.internal.template.LineCounter;
+import org.parasift.classify.internal.template.TemplateModel;
 import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.text.Article;
 
@@ -116,7 +117,7 @@ public final class TemplateLearner {
                 }
             }));
         }
-        SiteTemplates templates = SiteTemplates.of(candidates.decide());
+        SiteTemplates templates = SiteTemplates.of(candidates.decide(TemplateModel.builtIn()));
         return new Result(
                 templates,
                 totals.articles(),
@@ -149,9 +150,7 @@ public final class TemplateLearner {
 
         @Override
         public void add(String site, WebPage page) {
-            String name = SiteNames.normalize(site).isEmpty()
-                    ? SiteNames.ofPage(page.metadata().url())
-                    : site;
+            String name = site.isBlank() ? SiteNames.ofPage(page.metadata().url()) : site;
             step.accept(name, page.article(), classifier.forPage(page));
         }
     }

@@ -30,6 +30,7 @@ import org.parasift.classify.internal.template.ArticleLines;
 import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
 import org.parasift.classify.internal.template.Observation;
+import org.parasift.classify.internal.template.TemplateModel;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.template.ArticlePages;
 import org.parasift.text.Article;
@@ -48,9 +49,11 @@ final class CorpusTemplates {
             .add("article", DataTypes.LongType)
             .add("line", DataTypes.StringType)
             .add("score", DataTypes.DoubleType)
+            .add("otherLanguage", DataTypes.BooleanType)
             .add("overlap", DataTypes.DoubleType)
-            .add("place", DataTypes.StringType)
-            .add("inCopy", DataTypes.BooleanType);
+            .add("nameOverlap", DataTypes.DoubleType)
+            .add("beforeProse", DataTypes.BooleanType)
+            .add("tableRow", DataTypes.BooleanType);
 
     private CorpusTemplates() {}
 
@@ -67,7 +70,7 @@ final class CorpusTemplates {
             shared.unpersist();
         }
         return new TemplateLearner.Result(
-                SiteTemplates.of(candidates.decide()),
+                SiteTemplates.of(candidates.decide(TemplateModel.builtIn())),
                 totals.getLong(0),
                 Math.toIntExact(totals.getLong(1)),
                 totals.getLong(2),
@@ -137,9 +140,11 @@ final class CorpusTemplates {
                 seen.article(),
                 seen.line(),
                 seen.score(),
+                seen.otherLanguage(),
                 seen.overlap(),
-                seen.place().name(),
-                seen.inCopy());
+                seen.nameOverlap(),
+                seen.beforeProse(),
+                seen.tableRow());
     }
 
     private static Observation observation(Row row) {
@@ -148,9 +153,11 @@ final class CorpusTemplates {
                 row.getLong(1),
                 row.getString(2),
                 row.getDouble(3),
-                row.getDouble(4),
-                Observation.Place.valueOf(row.getString(5)),
-                row.getBoolean(6));
+                row.getBoolean(4),
+                row.getDouble(5),
+                row.getDouble(6),
+                row.getBoolean(7),
+                row.getBoolean(8));
     }
 
     /** Computes the rows in parallel, and then streams them to the driver in partitions of a bounded size. */

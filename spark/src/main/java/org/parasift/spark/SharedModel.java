@@ -9,7 +9,6 @@ import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
@@ -62,11 +61,9 @@ final class SharedModel implements Serializable {
     }
 
     /** Reads a template file, which is found as in {@link #read}. */
-    static SiteTemplates readTemplates(String name, SparkSession spark, Consumer<String> warnings) throws IOException {
+    static SiteTemplates readTemplates(String name, SparkSession spark) throws IOException {
         File local = new File(name);
-        return local.exists()
-                ? TemplateFile.read(local.toPath(), warnings)
-                : TemplateFile.read(open(name, spark), name, warnings);
+        return local.exists() ? TemplateFile.read(local.toPath()) : TemplateFile.read(open(name, spark), name);
     }
 
     private static InputStream open(String name, SparkSession spark) throws IOException {

@@ -1,8 +1,8 @@
 /**
- * Measures site templates. Not public API.
+ * Fits and measures the model that decides site templates. Not public API.
  *
- * <p>Start with {@code TemplateBenchmark}. {@code SiteCorpora} reads its data, and {@code CountingRule} and
- * {@code Deduplication} are its baselines.
+ * <p>Start with {@code TemplateTraining} and {@code TemplateBenchmark}. {@code SiteCorpora} reads their data, and
+ * {@code TrainingSamples} derives the training corpora from it.
  */
 @NullMarked
 package org.parasift.bench.internal.templates;

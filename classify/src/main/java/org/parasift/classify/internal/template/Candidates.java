@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.template;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -84,13 +85,15 @@ public final class Candidates {
     }
 
     /** Returns the observed lines. */
-    synchronized List<Candidate> observed() {
+    public synchronized List<Candidate> observed() {
         return byKey.stream().filter(Candidate::isObserved).toList();
     }
 
     /** Returns a template for each line, sorted by site and then by descending count. */
-    public synchronized List<Template> decide() {
-        return observed().stream().map(TemplateRule::decide).sorted(FILE_ORDER).toList();
+    public synchronized List<Template> decide(TemplateModel model) {
+        List<Template> templates = new ArrayList<>(model.decide(observed()));
+        templates.sort(FILE_ORDER);
+        return templates;
     }
 
     /** Returns the number of recurring lines that exceeded the memory limit. */

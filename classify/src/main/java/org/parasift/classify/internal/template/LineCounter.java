@@ -147,8 +147,13 @@ public final class LineCounter implements Closeable {
         private int articles;
         private long weight;
         private int maxLength;
-        private long earliest = Long.MAX_VALUE;
-        private long latest = Long.MIN_VALUE;
+        private long positions;
+        private long squaredPositions;
+        private int first;
+        private int last;
+        private long repeats;
+        private long example = Long.MAX_VALUE;
+        private long secondExample = Long.MIN_VALUE;
 
         void add(Line line, int articleSite, long articleWeight, long fingerprint) {
             match = line.match();
@@ -157,12 +162,31 @@ public final class LineCounter implements Closeable {
             weight += articleWeight;
             variants.add(line.variant());
             maxLength = Math.max(maxLength, line.length());
-            earliest = Math.min(earliest, line.occurrence(fingerprint));
-            latest = Math.max(latest, line.occurrence(fingerprint));
+            positions += line.position();
+            squaredPositions += (long) line.position() * line.position();
+            first += line.position() == 0 ? 1 : 0;
+            last += line.position() == ArticleLines.UNIT ? 1 : 0;
+            repeats += line.repeats();
+            example = Math.min(example, fingerprint);
+            secondExample = Math.max(secondExample, fingerprint);
         }
 
         LineCounts counts(long key, LineCounts.Site totals) {
-            return new LineCounts(totals, key, match, articles, weight, variants.size(), maxLength, earliest, latest);
+            return new LineCounts(
+                    totals,
+                    key,
+                    match,
+                    articles,
+                    weight,
+                    variants.size(),
+                    maxLength,
+                    positions,
+                    squaredPositions,
+                    first,
+                    last,
+                    repeats,
+                    example,
+                    secondExample);
         }
     }
 }
