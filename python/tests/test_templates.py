@@ -85,6 +85,39 @@ def test_a_batch_warns_if_the_templates_do_not_fit_its_sites():
         assert [result.outcome for result in fitting] == ["no-text"]
 
 
+def test_single_texts_warn_once_if_the_templates_do_not_fit():
+    with parasift.Cleaner(templates=parasift.Templates(table("drop").encode()), any_topic=True) as cleaner:
+        assert cleaner.clean("", site="b.example").outcome == "no-text"
+        with pytest.warns(parasift.ParasiftWarning, match="none of its sites is in the input.*b.example"):
+            cleaner.clean(TALKS, site="b.example")
+        with pytest.warns(parasift.ParasiftWarning, match="not applied to 1 article without a site"):
+            cleaner.classify(TALKS)
+        assert [cleaner.clean(TALKS, site=site).removed for site in ("c.example", None, "a.example")] == [0, 0, 1]
+
+
+def test_a_garbled_file_is_reported_once(tmp_path):
+    file = tmp_path / "garbled.csv"
+    file.write_text("line,decision\n" + "Notre café est ouvert,drop\n".encode().decode("cp1252"), encoding="utf-8")
+    with pytest.warns(parasift.ParasiftWarning, match=r"garbled\.csv:2: looks like UTF-8"):
+        parasift.clean(TALKS, templates=file, any_topic=True)
+    parasift.clean_column([TALKS], templates=file, any_topic=True)
+
+
+def test_a_site_may_be_an_archived_url_or_metadata():
+    forms = [
+        "https://web.archive.org/web/20250301080000/https://a.example/1",
+        {"sourceURL": "https://a.example/2", "statusCode": 200},
+        {"source": "https://a.example/3"},
+        {"text": TALKS, "metadata": {"url": "https://a.example/4"}},
+        {"url": "https://news.google.com/rss/articles/CBMiAAAA", "source": "a.example"},
+        {"url": None, "domain": "a.example"},
+    ]
+    templates = parasift.learn_templates(TEXTS, forms * 2)
+    assert counted(templates) == [("a.example", FOOTER, 12, 12, "drop")]
+    results = parasift.clean_many([TALKS + FOOTER] * len(forms), sites=forms, templates=templates, any_topic=True)
+    assert {span.reason for result in results for span in result.spans} == {"in 12 of 12 articles of this site"}
+
+
 def test_an_invalid_file_or_value_is_named(tmp_path):
     (tmp_path / "bad.csv").write_text(table("maybe"))
     with pytest.raises(parasift.ProcessError, match=r"bad\.csv:2: .*maybe"):

@@ -29,6 +29,7 @@ from ._errors import (
     RecordError,
 )
 from ._options import Options
+from ._records import Site as _Site
 from ._results import Cleaned, Paragraph, Span
 from ._templates import Template, Templates
 from ._training import TrainedTopic, learn_templates, train_topic
@@ -65,7 +66,7 @@ __all__ = [
 ]
 
 
-def clean(text: str, *, title: str | None = None, site: str | None = None, **options: Unpack[Options]) -> Cleaned:
+def clean(text: str, *, title: str | None = None, site: _Site | None = None, **options: Unpack[Options]) -> Cleaned:
     """Removes boilerplate from an article: whole lines, and segments inside the lines that remain.
 
     By default, an article that is not about geopolitics is emptied. Pass any_topic=True to keep it.
@@ -74,7 +75,7 @@ def clean(text: str, *, title: str | None = None, site: str | None = None, **opt
 
 
 def clean_html(
-    html: str | bytes, *, title: str | None = None, site: str | None = None, **options: Unpack[Options]
+    html: str | bytes, *, title: str | None = None, site: _Site | None = None, **options: Unpack[Options]
 ) -> Cleaned:
     """Extracts the article from a web page, using its markup. The charset of bytes is detected.
 
@@ -87,7 +88,7 @@ def classify(
     text: str | bytes,
     *,
     title: str | None = None,
-    site: str | None = None,
+    site: _Site | None = None,
     html: bool = False,
     **options: Unpack[Options],
 ) -> list[Paragraph]:
@@ -102,7 +103,7 @@ def clean_many(
     texts: Iterable[str | bytes | None],
     *,
     titles: Iterable[str | None] | None = None,
-    sites: Iterable[str | None] | None = None,
+    sites: Iterable[_Site | None] | None = None,
     html: bool = False,
     errors: Errors = "raise",
     spans: bool = True,
@@ -119,7 +120,7 @@ def classify_many(
     texts: Iterable[str | bytes | None],
     *,
     titles: Iterable[str | None] | None = None,
-    sites: Iterable[str | None] | None = None,
+    sites: Iterable[_Site | None] | None = None,
     html: bool = False,
     **options: Unpack[Options],
 ) -> Iterator[list[Paragraph]]:
@@ -134,7 +135,7 @@ def clean_column(
     texts: Iterable[Any],
     *,
     titles: Iterable[str | None] | None = None,
-    sites: Iterable[str | None] | None = None,
+    sites: Iterable[_Site | None] | None = None,
     html: bool = False,
     errors: Errors = "raise",
     spans: bool = False,

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from . import _batches, _columns, _dataset_map, _process, _records
 from ._errors import OffTopicWarning, RecordError, warn
 from ._options import Options, arguments, file_times, has_topic_option, template_content
-from ._records import Request
+from ._records import Request, Site
 from ._results import Cleaned, Paragraph
 
 if TYPE_CHECKING:
@@ -39,36 +39,36 @@ class Cleaner:
         self._has_topic_option = has_topic_option(options)
         self._has_templates = options.get("templates") is not None
 
-    def clean(self, text: str, *, title: str | None = None, site: str | None = None) -> Cleaned:
+    def clean(self, text: str, *, title: str | None = None, site: Site | None = None) -> Cleaned:
         """Removes boilerplate from an article: whole lines, and segments inside the lines that remain.
 
         An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
-        The title is evidence of the topic. The site, a name or URL, selects the templates.
+        The title is evidence of the topic. The site, a name, URL or metadata dict, selects the templates.
         """
-        return self._cleaned(text, self._call(Request().encode(text, title, site)))
+        return self._cleaned(text, self._answer(Request(), text, title, site))
 
-    def clean_html(self, html: str | bytes, *, title: str | None = None, site: str | None = None) -> Cleaned:
+    def clean_html(self, html: str | bytes, *, title: str | None = None, site: Site | None = None) -> Cleaned:
         """Extracts the article from a web page, using its markup. The charset of bytes is detected.
 
         An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
         """
-        return self._cleaned(html, self._call(Request(html=True).encode(html, title, site)))
+        return self._cleaned(html, self._answer(Request(html=True), html, title, site))
 
     def classify(
-        self, text: str | bytes, *, title: str | None = None, site: str | None = None, html: bool = False
+        self, text: str | bytes, *, title: str | None = None, site: Site | None = None, html: bool = False
     ) -> list[Paragraph]:
         """Returns a prediction for every paragraph. With html=True, the text is a web page and can be bytes.
 
         An article that is not about geopolitics is all spam, unless the cleaner has any_topic=True.
         """
-        return _records.paragraphs(text, self._call(Request(html, classify=True).encode(text, title, site)))
+        return _records.paragraphs(text, self._answer(Request(html, classify=True), text, title, site))
 
     def clean_many(
         self,
         texts: Iterable[str | bytes | None],
         *,
         titles: Iterable[str | None] | None = None,
-        sites: Iterable[str | None] | None = None,
+        sites: Iterable[Site | None] | None = None,
         html: bool = False,
         errors: Errors = "raise",
         spans: bool = True,
@@ -93,7 +93,7 @@ class Cleaner:
         texts: Iterable[str | bytes | None],
         *,
         titles: Iterable[str | None] | None = None,
-        sites: Iterable[str | None] | None = None,
+        sites: Iterable[Site | None] | None = None,
         html: bool = False,
     ) -> Iterator[list[Paragraph]]:
         """Yields the predictions for each text, in order, reading at most 256 texts ahead.
@@ -110,7 +110,7 @@ class Cleaner:
         texts: Iterable[Any],
         *,
         titles: Iterable[str | None] | None = None,
-        sites: Iterable[str | None] | None = None,
+        sites: Iterable[Site | None] | None = None,
         html: bool = False,
         errors: Errors = "raise",
         spans: bool = False,
@@ -140,13 +140,28 @@ class Cleaner:
         """
         self._process.close()
 
+    def _answer(self, request: Request, text: object, title: object, site: object) -> bytes:
+        """Answers one text. The first with a site and the first without one are checked against the templates."""
+        has_site = not _columns.is_missing(site) and site != ""
+        is_blank = not isinstance(text, str | bytes | bytearray) or not text.strip()
+        if not self._has_templates or is_blank or has_site in self._process.checked_sites:
+            return self._call(request.encode(text, title, site))
+        batch = uuid.uuid4().hex
+        answer = self._call(dataclasses.replace(request, batch=batch).encode(text, title, site))
+        self._process.checked_sites.add(has_site)
+        self._end_batch(batch)
+        return answer
+
     def _answers(self, rows: Iterator[_batches.Row], request: Request) -> Iterator[_batches.Answer]:
         """Yields the answer to each row, and then warns if the templates did not fit the sites of the rows."""
         batch = uuid.uuid4().hex if self._has_templates else ""
         yield from _batches.answers(self._process, rows, dataclasses.replace(request, batch=batch).encode)
         if batch:
-            for message in _records.warnings(self._call(_records.end_of_batch(batch))):
-                warn(f"templates: {message}")
+            self._end_batch(batch)
+
+    def _end_batch(self, batch: str) -> None:
+        for message in _records.warnings(self._call(_records.end_of_batch(batch))):
+            warn(f"templates: {message}")
 
     def _call(self, request: bytes) -> bytes:
         return self._process.exchange([request])[0]

@@ -41,6 +41,8 @@ class Process:
         self._file_times = file_times
         self._model = model
         self._templates = templates
+        # Whether a single text with a site (True) or without one (False) has been checked against the templates.
+        self.checked_sites: set[bool] = set()
         self._lock = threading.Lock()
         self._calling_thread: int | None = None
         self._last_use = 0.0

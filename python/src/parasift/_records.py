@@ -7,7 +7,7 @@ import base64
 import bisect
 import json
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -15,7 +15,12 @@ from ._columns import is_missing
 from ._errors import RecordError
 from ._results import Cleaned, Paragraph, Span
 
+# A site's name, a URL, or a document's metadata with fields such as "url" and "source".
+Site = str | Mapping[str, Any]
+
 REQUEST_FIELD = "request"
+# Selects the entries that may name a site. The Java class Site decides among them.
+_SITE_KEY = re.compile("site|domain|host|url|uri|link|source", re.IGNORECASE)
 _ASTRAL = re.compile("[\U00010000-\U0010ffff]")
 _CLEANED_FIELDS = ("removed", "outcome", "topic", "topic_probability", "title")
 
@@ -49,12 +54,26 @@ def warnings(answer: bytes) -> list[str]:
     return [warning["message"] for warning in json.loads(answer)["warnings"]]
 
 
-def fields(text: object, **metadata: object) -> dict[str, object]:
+def fields(text: object, *, title: object = None, site: object = None) -> dict[str, object]:
     """Returns the fields of a record: the text, which is empty if it is missing, and the metadata that exists."""
     text = "" if is_missing(text) else text
     if not isinstance(text, str):
         raise RecordError(f"the text is of type {type(text).__name__} (expected str)")
-    return {"text": text} | {name: str(value) for name, value in metadata.items() if not is_missing(value)}
+    record: dict[str, object] = {"text": text}
+    if isinstance(site, Mapping):
+        record["metadata"], site = _site_entries(site), None
+    return record | {name: str(value) for name, value in [("title", title), ("site", site)] if not is_missing(value)}
+
+
+def _site_entries(entries: Mapping[Any, object]) -> dict[str, str]:
+    """Returns the strings that may name a site, including those under the key "metadata"."""
+    nested = entries.get("metadata")
+    own = {
+        key: value
+        for key, value in entries.items()
+        if isinstance(key, str) and _SITE_KEY.search(key) and isinstance(value, str) and value.strip()
+    }
+    return (_site_entries(nested) if isinstance(nested, Mapping) else {}) | own
 
 
 def line(record: dict[str, object]) -> bytes:

@@ -54,7 +54,7 @@ class Templates:
     @property
     def rows(self) -> list[Template]:
         """The templates, sorted by site and then by descending count."""
-        table = io.StringIO(self.content.decode("utf-8"), newline="")
+        table = io.StringIO(self.content.decode("utf-8-sig"), newline="")
         return [_template(row) for row in csv.DictReader(table)]
 
     def save(self, path: str | os.PathLike[str]) -> None:

@@ -71,7 +71,7 @@ class TrainedTopic:
 
 def learn_templates(
     texts: Iterable[str | None],
-    sites: Iterable[str | None] | None = None,
+    sites: Iterable[_records.Site | None] | None = None,
     *,
     html: bool = False,
     model: str | os.PathLike[str] | None = None,
@@ -84,8 +84,8 @@ def learn_templates(
 
     Args:
         texts: Whole articles in any language. They are read once, into a temporary file.
-        sites: The site or URL of each article. By default, a web page has the URL that it declares, and
-            all other articles count as one site.
+        sites: The site, URL or metadata dict of each article. By default, a web page has the URL that it
+            declares, and all other articles count as one site.
         html: Whether the texts are web pages.
         model: The model that will apply the templates; the built-in one by default.
         markup_model: The model for web pages; the built-in one by default.

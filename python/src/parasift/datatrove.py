@@ -10,6 +10,7 @@ from datatrove.utils.logging import logger
 
 from ._cleaner import Cleaner
 from ._options import Options
+from ._records import Site
 from ._results import Cleaned
 
 if TYPE_CHECKING:
@@ -23,7 +24,7 @@ class ParasiftFilter(BaseFilter):
 
     By default, that includes articles that are not about geopolitics; pass any_topic=True to keep them.
 
-    It reads the title and URL from the metadata; the URL selects the site's templates. It adds the
+    It reads the title and the site, which selects the templates, from the metadata. It adds the
     results as "parasift_outcome" and so on. Dropped documents go to the exclusion writer with their
     original text. A document that cannot be processed is logged and passed on unchanged, with the
     outcome "error".
@@ -54,12 +55,17 @@ class ParasiftFilter(BaseFilter):
         results = self.cleaner.clean_many(
             [doc.text for doc in batch],
             titles=[doc.metadata.get(self.title_key) for doc in batch],
-            sites=[doc.metadata.get(self.site_key) for doc in batch],
+            sites=[self._site(doc) for doc in batch],
             html=self.html,
             errors="keep",
             spans=False,
         )
         return [self._apply(doc, result) for doc, result in zip(batch, results, strict=True)]
+
+    def _site(self, doc: Document) -> Site | None:
+        """Returns the field that site_key names, or by default all metadata, in which the site is found as usual."""
+        site: Site | None = doc.metadata if self.site_key == "url" else doc.metadata.get(self.site_key)
+        return site
 
     def _apply(self, doc: Document, result: Cleaned) -> bool | tuple[bool, str]:
         for name in "outcome", "topic", "topic_probability", "removed", "language":

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.internal.templates.SiteCorpora;
 import org.parasift.bench.internal.templates.TemplateBenchmark;
-import org.parasift.bench.internal.templates.TemplateTraining;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.news.LabelFiles;
@@ -14,17 +13,17 @@ import org.parasift.train.news.RecentArticles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures site templates, or fits the model that decides them. */
+/** Measures site templates. */
 @Command(
         name = "templates",
         header = "Measures site templates and the drop threshold.",
-        description = "Compares the built-in model with and without site templates, and with paragraph deduplication.",
-        footer = {"  parasift bench templates --data DIR", "  parasift bench templates --data DIR --fit weights.txt"})
+        description = "Compares the built-in model with and without site templates, and with two baselines.",
+        footer = "  parasift bench templates --data DIR")
 final class TemplatesCommand extends ScoreCommand {
     @Option(
             names = "--fit",
             paramLabel = "FILE",
-            description = "Instead, train the template model, print its cross-validation and write its weights.")
+            description = "Deprecated: templates have no weights. Writes a file that says so.")
     private @Nullable Path weights;
 
     @Override
@@ -32,10 +31,10 @@ final class TemplatesCommand extends ScoreCommand {
         if (weights == null) {
             return super.call();
         }
-        TemplateTraining training = TemplateTraining.of(corpora(), ParagraphClassifier.builtIn());
-        terminal().print(training.crossValidation().markdown());
+        String notice = "Site templates have no weights since version 0.5.0, so there is nothing to fit.\n";
+        Files.writeString(weights, "# " + notice);
+        terminal().print(notice);
         terminal().flush();
-        Files.writeString(weights, training.weightsFile());
         return 0;
     }
 
@@ -49,6 +48,7 @@ final class TemplatesCommand extends ScoreCommand {
 
     private SiteCorpora corpora() {
         data(SiteCorpora.TRAINING.toArray(String[]::new));
+        data(SiteCorpora.ENGLISH.toArray(String[]::new));
         Path data = data(SiteCorpora.OTHER_LANGUAGES.toArray(String[]::new));
         return new SiteCorpora(data, Reports.root().resolve("train/labels/templates"));
     }

@@ -149,7 +149,8 @@ public final class ParagraphClassifier {
      */
     public ParagraphClassifier forPage(WebPage page) {
         String title = settings.title().isEmpty() ? page.metadata().title() : settings.title();
-        boolean needsSite = !model.templates().isEmpty() && site.get().isBlank();
+        boolean needsSite =
+                !model.templates().isEmpty() && SiteNames.normalize(site.get()).isEmpty();
         ParagraphClassifier own =
                 needsSite ? forSite(() -> SiteNames.ofPage(page.metadata().url())) : this;
         return markup.model == null

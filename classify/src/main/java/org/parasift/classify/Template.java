@@ -46,7 +46,8 @@ public record Template(
     }
 
     /**
-     * Creates a template. The site is stored in lower case, and a URL as its host without {@code www.}.
+     * Creates a template. The site is stored in lower case, and a URL as its host without {@code www.}. The URL of a
+     * web archive or redirector stands for the site that it embeds. If it embeds none, the template applies to every site.
      *
      * @param site the site's name or any URL on it
      * @param line an example of the line

@@ -7,7 +7,6 @@ import org.parasift.classify.internal.template.ArticleLines;
 import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
 import org.parasift.classify.internal.template.LineCounter;
-import org.parasift.classify.internal.template.TemplateModel;
 import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.text.Article;
 
@@ -117,7 +116,7 @@ public final class TemplateLearner {
                 }
             }));
         }
-        SiteTemplates templates = SiteTemplates.of(candidates.decide(TemplateModel.builtIn()));
+        SiteTemplates templates = SiteTemplates.of(candidates.decide());
         return new Result(
                 templates,
                 totals.articles(),
@@ -150,7 +149,9 @@ public final class TemplateLearner {
 
         @Override
         public void add(String site, WebPage page) {
-            String name = site.isBlank() ? SiteNames.ofPage(page.metadata().url()) : site;
+            String name = SiteNames.normalize(site).isEmpty()
+                    ? SiteNames.ofPage(page.metadata().url())
+                    : site;
             step.accept(name, page.article(), classifier.forPage(page));
         }
     }

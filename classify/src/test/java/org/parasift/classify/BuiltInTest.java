@@ -103,6 +103,13 @@ class BuiltInTest {
                 "text-news.jsonl.xz",
                 "recent/english.csv",
                 "recent/other-languages.csv",
+                "dev-readability.jsonl.xz",
+                "dev-trafilatura.jsonl.xz",
+                "selected/english/dev-readability.csv",
+                "selected/english/dev-trafilatura.csv",
+                "selected/english/html-more.csv",
+                "selected/english/news-pool.csv",
+                "selected/english/text-news.csv",
                 // Read only for the sites and articles to exclude.
                 "recent/test.csv");
         String hash = "data.sha256.";

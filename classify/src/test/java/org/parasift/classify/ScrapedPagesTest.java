@@ -98,7 +98,10 @@ class ScrapedPagesTest {
     void aThreadOfCommentsIsStillRemoved() {
         String story = String.join("\n", STORY);
         String thread = "\nMike says:\nI never liked these people, and you know why.\nSue says:\nLol, me neither!";
-        assertThat(cleaner.clean(story + thread).text().strip()).isEqualTo(story);
+        CleanedArticle cleaned = cleaner.clean(story + thread);
+        assertThat(cleaned.text()).startsWith(story).doesNotContain("never liked", "Sue says", "Lol");
+        // The first name borders on the story, so it may be kept for review.
+        assertThat(cleaned.verdicts().get(STORY.size()).label()).isEqualTo("spam");
     }
 
     @Test

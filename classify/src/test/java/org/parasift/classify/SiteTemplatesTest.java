@@ -44,6 +44,15 @@ class SiteTemplatesTest {
     }
 
     @Test
+    void anArchivedArticleGetsTheTemplatesOfItsPublisherAndOfTheArchive() {
+        for (String site : List.of("a.example", "web.archive.org")) {
+            ArticleCleaner cleaner =
+                    cleaner(learned(site, SENTENCE, 0)).forSite(() -> "https://web.archive.org/web/2025/a.example/1");
+            assertThat(cleaner.clean(ARTICLE).isRemoved(1)).as(site).isTrue();
+        }
+    }
+
+    @Test
     void aPageWithARelativeUrlHasNoSite() {
         assertThat(SiteNames.ofPage("https://www.A.example/news/1")).isEqualTo("a.example");
         assertThat(SiteNames.ofPage("/news/1")).isEmpty();

@@ -2,14 +2,17 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +22,7 @@ class TemplateLearnerTest {
     private static final String SITE = "ledger.example";
     private static final String FOOTER =
             "The Harbor Ledger has covered diplomacy, defence and trade across the region since 1998 from three capitals.";
+    private static final String SUBSCRIBE = "Readers like you keep the Harbor Ledger independent.";
     private static final List<String> NAMES = List.of("Ann Lee", "Bo Chan", "Carl Diaz", "Eva Roth", "Omar Haddad");
 
     private static SiteTemplates learn(List<List<String>> stories) throws IOException {
@@ -67,19 +71,124 @@ class TemplateLearnerTest {
     }
 
     @Test
-    void aTeaserStaysWhereItIsTheLeadOfItsOwnStory() throws IOException {
-        List<List<String>> stories = Briefs.stories(21, "Ukrain|Russia");
-        List<String> own = stories.remove(20);
+    void aTeaserIsLeftToTheModelIfItIsTheHeadlineOfAnotherArticle() throws IOException {
+        List<List<String>> stories = Briefs.stories(20, "Ukrain|Russia");
         String teaser = "Sudan's army retakes the presidential palace in Khartoum";
         stories.forEach(story -> story.addAll(List.of("Most read", teaser, "Ten films to see this winter")));
-        own.add(0, teaser);
-        own.addAll(1, Briefs.about("Khartoum").subList(0, 2));
-        ArticleCleaner cleaner = ArticleCleaner.builtIn()
+        assertThat(dropped(stories)).contains(teaser);
+
+        stories.add(List.of(
+                teaser,
+                "Sudan's army said on Friday that it had retaken the presidential palace in Khartoum after two years.",
+                "The Rapid Support Forces still hold most of Darfur, and said that the battle was not over."));
+        assertThat(dropped(stories)).contains("Most read").doesNotContain(teaser);
+    }
+
+    @Test
+    void everyLineThatMatchesARowMarkedDropIsDropped() throws IOException {
+        List<List<String>> stories = with(Briefs.stories(20, "."), 20, 3, i -> SUBSCRIBE);
+        SiteTemplates templates = learn(stories);
+        assertThat(templates.list()).isNotEmpty().allMatch(row -> row.minScore() == 0);
+
+        List<String> quoting = new ArrayList<>(Briefs.about("Sudan").subList(0, 3));
+        quoting.add(1, SUBSCRIBE);
+        CleanedArticle cleaned = ArticleCleaner.builtIn()
                 .anyTopic()
-                .withTemplates(learn(stories))
-                .forSite(() -> SITE);
-        assertThat(cleaner.clean(Article.of("", stories.get(0))).template(4)).isPresent();
-        assertThat(cleaner.clean(Article.of("", own)).isRemoved(0)).isFalse();
+                .withTemplates(templates)
+                .forSite(() -> SITE)
+                .clean(Article.of("", quoting));
+        assertThat(cleaned.template(1)).map(Template::action).contains(Template.Action.DROP);
+    }
+
+    @Test
+    void theAddressOfALinkDoesNotAffectAMatch() throws IOException {
+        IntFunction<String> linked =
+                i -> "Our [members](https://ledger.example/" + (char) ('a' + i) + ") pay for this.";
+        List<List<String>> stories =
+                with(Briefs.stories(20, "."), 20, 3, i -> i < 18 ? linked.apply(i) : "Our members pay for this.");
+        SiteTemplates templates = learn(stories);
+        assertThat(templates.list())
+                .extracting(Template::line, Template::articles)
+                .containsExactly(tuple("Our members pay for this.", 20));
+        ArticleCleaner cleaner =
+                ArticleCleaner.builtIn().anyTopic().withTemplates(templates).forSite(() -> SITE);
+        assertThat(cleaner.clean(Article.of("", stories.get(0))).template(3)).isPresent();
+    }
+
+    @Test
+    void theQuestionsOfAnInterviewSeriesStayAndItsFooterGoes() throws IOException {
+        List<List<String>> stories = Briefs.stories(12, ".");
+        List<String> answers = Briefs.about("Ukrain|Russia");
+        for (int i = 0; i < stories.size(); i++) {
+            stories.get(i).add(1, "Introduce yourself to our subscribers.");
+            stories.get(i).add(3, "Share one tip with us.");
+            stories.get(i)
+                    .addAll(List.of("Where can people follow you?", answers.get(answers.size() - 1 - i), SUBSCRIBE));
+        }
+        assertThat(dropped(stories)).containsExactly(SUBSCRIBE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aSentenceWithNewFiguresStays(int position) throws IOException {
+        IntFunction<String> price = i -> "You can buy a dollar for " + (410 + i) + " naira at our banks this morning.";
+        assertThat(dropped(with(Briefs.stories(12, "."), 12, position, price))).isEmpty();
+    }
+
+    @Test
+    void anAdvertisementDoesNotEndTheStory() throws IOException {
+        List<List<String>> stories = Briefs.stories(16, "Ukrain|Russia");
+        stories.forEach(story -> story.addAll(
+                List.of("Advertisement", "The Kremlin denies targeting civilians.", "The investigation is ongoing.")));
+        assertThat(dropped(stories)).containsExactly("Advertisement");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Recovered: 20%02d|Deaths: %d",
+                "tanks – %d|submarines – 1|helicopters – 331",
+                "Sunrise: 6:%02d|Sunset: 18:%02d"
+            })
+    void aTableOfDailyFiguresStaysWhole(String rows) throws IOException {
+        List<List<String>> stories = Briefs.stories(12, "Ukrain|Russia");
+        for (int day = 0; day < stories.size(); day++) {
+            for (String row : rows.split("\\|", -1)) {
+                stories.get(day).add(String.format(Locale.ROOT, row, 10 + day));
+            }
+        }
+        assertThat(learn(stories).list()).isNotEmpty().allMatch(row -> row.action() == Template.Action.AUTO);
+    }
+
+    @Test
+    void aRowThatKeepsVisibleWordsOverridesAPrefixThatDropsTheirSource() {
+        SiteTemplates templates = SiteTemplates.of(List.of(
+                Template.of(SITE, "Read also: Our guide to the talks", Template.Action.KEEP),
+                new Template(SITE, "Read also: Ten films", Template.Match.PREFIX, Template.Action.DROP, 0, 0, 1, 0)));
+        List<String> story = new ArrayList<>(Briefs.about("Sudan").subList(0, 3));
+        story.add("Read also: [Our guide to the talks](https://ledger.example/guide)");
+        ArticleCleaner cleaner =
+                ArticleCleaner.builtIn().anyTopic().withTemplates(templates).forSite(() -> SITE);
+        assertThat(cleaner.clean(Article.of("", story)).isRemoved(3)).isFalse();
+    }
+
+    @Test
+    void aFooterGoesAlthoughItsDateChanges() throws IOException {
+        IntFunction<String> notice =
+                i -> "This page was last updated by our editors on " + (i + 1) + " May 2024 at 9:" + (10 + i) + ".";
+        assertThat(dropped(with(Briefs.stories(12, "."), 12, 3, notice)))
+                .anyMatch(line -> line.startsWith("This page"));
+    }
+
+    @Test
+    void updatesOfAStoryKeepTheirCaptions() throws IOException {
+        List<String> story = new ArrayList<>(Briefs.about("Sudan").subList(0, 6));
+        story.add(1, "A view of the bridge at dawn (file photo)");
+        List<List<String>> versions = new ArrayList<>();
+        for (String update : Briefs.about("Ukrain").subList(0, 4)) {
+            versions.add(Stream.concat(story.stream(), Stream.of(update)).toList());
+        }
+        assertThat(learn(versions).list()).hasSize(7).allMatch(row -> row.action() == Template.Action.AUTO);
     }
 
     @Test
@@ -118,6 +227,14 @@ class TemplateLearnerTest {
     void aShortBackgroundSentenceStaysEvenIfItEndsNearlyEveryArticle(String line) throws IOException {
         assertThat(dropped(with(Briefs.stories(30, "Ukrain|Russia"), 29, 3, i -> line)))
                 .isEmpty();
+    }
+
+    @Test
+    void aLongLineThatEndsNearlyEveryArticleGoesWhateverItsWording() throws IOException {
+        String footer =
+                "Two brothers founded the harbour almanac in 1871, and their family printed it until the flood.";
+        assertThat(dropped(with(Briefs.stories(12, "Ukrain|Russia"), 11, 3, i -> footer)))
+                .containsExactly(footer);
     }
 
     @Test

@@ -87,6 +87,13 @@ final class BuiltInTrainingFiles {
         for (String name : List.of("dev-readability", "dev-trafilatura", "html-more", "text-multi", "text-news")) {
             write(folder.resolve("languages/" + name + ".csv"), LABEL_HEADER);
         }
+        for (String name : List.of("dev-readability", "dev-trafilatura", "html-more", "text-news")) {
+            write(folder.resolve("selected/english/" + name + ".csv"), LABEL_HEADER);
+            write(folder.resolve("selected/other-languages/" + name + ".csv"), LABEL_HEADER);
+        }
+        for (String name : List.of("english/news-pool", "other-languages/multi-pool", "other-languages/text-multi")) {
+            write(folder.resolve("selected/" + name + ".csv"), LABEL_HEADER);
+        }
         write(folder.resolve("languages/test-sites.txt"), "");
         write(folder.resolve("languages/written.txt"), "de promo Jetzt abonnieren\nde heading Hintergrund\n");
         write(folder.resolve("subjects.csv"), "article,subject\n");

@@ -57,6 +57,8 @@ class SameDecisionsTest {
     /** The actual label of each paragraph, by article ID and index. */
     private final Map<String, String> labels = new HashMap<>();
 
+    private final Map<String, String> texts = new HashMap<>();
+
     private record Dropped(int all, int spam) {
         static Dropped of(JsonNode json) {
             return new Dropped(
@@ -131,6 +133,7 @@ class SameDecisionsTest {
                     Example row = seeds.get(first + p);
                     String text = random.nextInt(3) == 0 ? ODD_LINES.get(random.nextInt(ODD_LINES.size())) : row.text();
                     labels.put("a" + article + " " + p, row.label());
+                    texts.put("a" + article + " " + p, text.strip());
                     csv.printRecord("a" + article, p, row.label(), title, text);
                 }
             }
@@ -153,8 +156,13 @@ class SameDecisionsTest {
         List<String> removed = new ArrayList<>();
         for (String line : Files.readAllLines(log)) {
             JsonNode record = JSON.readTree(line);
-            record.path("spans")
-                    .forEach(span -> removed.add(labels.get(record.path("id").asText() + " " + span.path("index"))));
+            for (JsonNode span : record.path("spans")) {
+                String paragraph = record.path("id").asText() + " " + span.path("index");
+                // A paragraph that loses only a segment is kept.
+                if (span.path("text").asText().strip().equals(texts.get(paragraph))) {
+                    removed.add(labels.get(paragraph));
+                }
+            }
         }
         return new Dropped(removed.size(), Collections.frequency(removed, "spam"));
     }

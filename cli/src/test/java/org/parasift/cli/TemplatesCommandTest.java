@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Template;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.io.TemplateFile;
+import org.parasift.train.io.JsonObject;
 
 /** Tests {@code parasift templates}. */
 class TemplatesCommandTest {
@@ -80,9 +81,37 @@ class TemplatesCommandTest {
         assertLearnedAndApplied(Files.writeString(root.resolve("a.warc"), crawl), "news.example");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'url':'https://web.archive.org/web/20250301080000/https://news.example/1','text':%s}",
+                "{'link':'https://news.google.com/read/CBMiAAAA','source':{'href':'https://news.example'},'text':%s}",
+                "{'source':'crawl','metadata':{'url':'https://news.example/1'},'text':%s}",
+                "{'success':true,'data':{'markdown':%s,'metadata':{'sourceURL':'https://news.example/1'}}}",
+                "{'page_content':%s,'metadata':{'source':'https://news.example/1'}}",
+                "{'text':%s,'meta':[{'key':'url','value':'https://news.example/1'}]}"
+            })
+    void theSiteIsFoundWhereCrawlersPutIt(String form) throws IOException {
+        StringBuilder records = new StringBuilder();
+        for (int i = 0; i < ARTICLES; i++) {
+            records.append(form.replace('\'', '"').replace("%s", JsonObject.quote(SiteSamples.article(i))) + "\n");
+        }
+        assertLearnedAndApplied(Files.writeString(root.resolve("a.jsonl"), records), "news.example");
+    }
+
+    @Test
+    void theSiteIsFoundInMetadataThatPandasWroteToACell() throws IOException {
+        StringBuilder table = new StringBuilder("metadata,text\n");
+        for (int i = 0; i < ARTICLES; i++) {
+            table.append("\"{'url': 'https://news.example/1', 'lang': None}\",\"" + SiteSamples.article(i) + "\"\n");
+        }
+        assertLearnedAndApplied(Files.writeString(root.resolve("a.csv"), table), "news.example");
+    }
+
     private void assertLearnedAndApplied(Path input, String... sites) throws IOException {
         Path file = root.resolve("templates.csv");
         Run.in(root, "", "templates", input, "-o", file);
+        assertThat(Files.readString(file)).startsWith("\uFEFFsite,");
         assertThat(TemplateFile.read(file).list()).extracting(Template::site).containsExactly(sites);
         Run clean = Run.in(root, "", "clean", input, "--templates", file, "--any-topic");
         assertThat(clean.out())

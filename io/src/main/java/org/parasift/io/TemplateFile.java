@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.classify.internal.template.TemplateKeys;
@@ -27,7 +28,9 @@ import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
+import org.parasift.train.io.TextDecoder;
 
 /**
  * Reads and writes {@link SiteTemplates} as a CSV table with one row per template.
@@ -48,10 +51,12 @@ public final class TemplateFile {
     private static final FieldNames FIELDS =
             new FieldNames(Map.of(Field.TEXT, "line", Field.LABEL, "decision", Field.SITE, "site"));
 
+    private static final String SAVE_AS = "save the file as CSV UTF-8";
+
     private TemplateFile() {}
 
     /**
-     * Reads a template file, which may be compressed.
+     * Reads a template file, which may be compressed. Use {@link #read(Path, Consumer)} to receive warnings.
      *
      * @param file the file
      * @return the templates, in the order of the rows
@@ -59,8 +64,22 @@ public final class TemplateFile {
      * @throws InvalidInputException if the header or a row is invalid
      */
     public static SiteTemplates read(Path file) throws IOException {
+        return read(file, warning -> {});
+    }
+
+    /**
+     * Reads a template file, and reports rows that may not match what they should, as after a spreadsheet has saved the file in
+     * another encoding.
+     *
+     * @param file the file
+     * @param warnings receives one message per kind of problem, which starts with the file and lines
+     * @return the templates, in the order of the rows
+     * @throws IOException if the file cannot be read
+     * @throws InvalidInputException if the header or a row is invalid
+     */
+    public static SiteTemplates read(Path file, Consumer<String> warnings) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return read(in, file.toString());
+            return read(in, file.toString(), warnings);
         } catch (IOException e) {
             throw new IOException(IoMessages.of(file.toString(), e), e);
         }
@@ -76,19 +95,45 @@ public final class TemplateFile {
      * @throws InvalidInputException if the header or a row is invalid
      */
     public static SiteTemplates read(InputStream in, String name) throws IOException {
+        return read(in, name, warning -> {});
+    }
+
+    /**
+     * Reads a template file from a stream with the warnings of {@link #read(Path, Consumer)}, and closes the stream.
+     *
+     * @param in the bytes of the file
+     * @param name the file name, for messages
+     * @param warnings receives one message per kind of problem
+     * @return the templates, in the order of the rows
+     * @throws IOException if the stream cannot be read
+     * @throws InvalidInputException if the header or a row is invalid
+     */
+    public static SiteTemplates read(InputStream in, String name, Consumer<String> warnings) throws IOException {
         RecordOptions options = new RecordOptions(name, FIELDS, Optional.empty(), false, LARGEST_ROW);
         try (in;
                 InputStream bytes = Decompression.open(in, name, Decompression.USUAL_RATIO);
                 DataReader table = DataReaders.open(bytes, options, Optional.of(false))) {
             List<Template> templates = new ArrayList<>();
             TemplateKeys keys = new TemplateKeys();
+            Notices doubts = new Notices();
             for (DataRecord record = table.next(); record != null; record = table.next()) {
                 if (!record.wrong().isEmpty() || table.row().isEmpty()) {
                     String problem = record.wrong().isEmpty() ? "not a table row" : record.wrong();
                     throw new MalformedDataException(record.line(), problem);
                 }
-                templates.add(new TemplateRow(table.row().get(), record.line()).parse(keys));
+                TemplateRow row = new TemplateRow(table.row().get(), record.line());
+                Template template = row.parse(keys);
+                templates.add(template);
+                for (String doubt : row.doubts(template)) {
+                    doubts.add(doubt, name + ":" + record.line());
+                }
             }
+            // The reader's other notices are about articles.
+            table.notices().lines().stream()
+                    .filter(notice -> notice.endsWith(TextDecoder.GUESSED))
+                    .map(notice -> notice.replace("see --encoding", "if it has another encoding, " + SAVE_AS))
+                    .forEach(warnings);
+            doubts.lines().forEach(warnings);
             return SiteTemplates.of(templates);
         } catch (MalformedDataException e) {
             throw InvalidInputException.in(name, withoutOptionHint(e));
@@ -98,24 +143,29 @@ public final class TemplateFile {
     /** The table reader suggests options that apply to articles only. */
     private static MalformedDataException withoutOptionHint(MalformedDataException problem) {
         String message = String.valueOf(problem.getMessage())
+                .replace("; see --encoding", "; " + SAVE_AS)
                 .replaceFirst("; see --[a-z-]+\\)$", ")")
                 .replaceFirst(" \\(see --[a-z-]+\\)", "");
         return new MalformedDataException(problem.line(), message);
     }
 
     /**
-     * Writes a template file. An existing file is replaced only when the new one is complete.
+     * Writes a template file in UTF-8 with a byte order mark, without which Excel assumes another encoding. An existing file is
+     * replaced only when the new one is complete.
      *
      * @param templates the templates
      * @param file the file; its folder is created if necessary
      * @throws IOException if the file cannot be written
      */
     public static void write(SiteTemplates templates, Path file) throws IOException {
-        AtomicFile.write(file, out -> write(templates, out));
+        AtomicFile.write(file, out -> {
+            Csv.writeByteOrderMark(out);
+            write(templates, out);
+        });
     }
 
     /**
-     * Writes a template file to a stream, in UTF-8.
+     * Writes a template file to a stream, in UTF-8 without a byte order mark.
      *
      * @param templates the templates
      * @param out the stream, which is flushed and left open

@@ -3,6 +3,7 @@ package org.parasift.io;
 import static org.parasift.train.io.MalformedDataException.quote;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.io.internal.template.DamagedText;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
@@ -84,6 +86,27 @@ final class TemplateRow {
             requireMatchable(template, keys);
         }
         return template;
+    }
+
+    /** Returns the reasons why the row's template may not apply as intended. */
+    List<String> doubts(Template template) {
+        List<String> doubts = new ArrayList<>();
+        if (template.action() == Action.AUTO) {
+            return doubts;
+        }
+        if (DamagedText.isGarbled(template.line()) || DamagedText.isGarbled(text("site"))) {
+            doubts.add(
+                    "looks like UTF-8 that was opened in another encoding, and matches only text with the same damage"
+                            + " (open the original file as UTF-8)");
+        } else if (DamagedText.hasLostLetters(template.line()) || DamagedText.hasLostLetters(text("site"))) {
+            doubts.add("seems to have '?' in place of letters, and matches only text with the same damage"
+                    + " (save the original file as CSV UTF-8)");
+        }
+        if (template.site().isEmpty() && !text("site").isBlank()) {
+            doubts.add("the site is a web archive, cache or redirector, so the row applies to every site"
+                    + " (name the publisher's site, or learn the templates again)");
+        }
+        return doubts;
     }
 
     private void requireMatchable(Template template, TemplateKeys keys) {

@@ -2,6 +2,9 @@ package org.parasift.io;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,7 +40,7 @@ class TemplateFileTest {
         Path file = folder.resolve("new/templates.csv");
         TemplateFile.write(SiteTemplates.of(List.of(FOOTER)), file);
         assertEquals(
-                HEADER + "example.com,Abonnez-vous à la lettre,58,60,0.967,drop,words,0.998,0.125\n",
+                "\uFEFF" + HEADER + "example.com,Abonnez-vous à la lettre,58,60,0.967,drop,words,0.998,0.125\n",
                 Files.readString(file));
     }
 
@@ -85,6 +89,66 @@ class TemplateFileTest {
         assertEquals(List.of(FOOTER), read(("\uFEFF" + table).getBytes(UTF_8)));
         assertEquals(List.of(FOOTER), read(table.getBytes(Charset.forName("windows-1252"))));
         assertEquals(List.of(FOOTER), read(("\uFEFF" + table.replace(';', '\t')).getBytes(UTF_16LE)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            windows-1252 | Read the editors’ picks
+            windows-1250 | Zapisz się na listę
+            windows-1251 | Подпишитесь на рассылку
+            windows-1254 | Bültenimize abone olun
+            ISO-8859-1   | 무단 전재 금지
+            GBK          | 欢迎订阅
+            """)
+    void utf8ThatWasOpenedInACodePageIsReported(String codePage, String line) throws IOException {
+        String garbled = new String(line.getBytes(UTF_8), Charset.forName(codePage));
+        assertThat(warnings("a," + line + ",drop\na," + garbled + ",keep\na," + garbled + ",auto", UTF_8))
+                .singleElement(STRING)
+                .startsWith("t.csv:3: looks like UTF-8 that was opened in another encoding");
+    }
+
+    @Test
+    void aFileThatWasSavedInACodePageIsReported() throws IOException {
+        Charset turkish = Charset.forName("windows-1254");
+        assertThat(warnings("a,Yazarın son yazısı,drop", turkish))
+                .singleElement(STRING)
+                .startsWith("t.csv:2: not UTF-8, read as windows-1252")
+                .endsWith("save the file as CSV UTF-8)");
+        assertThat(warnings("a,Zapisz się na naszą listę mailową i śledź nas,drop", turkish))
+                .singleElement(STRING)
+                .startsWith("t.csv:2: seems to have '?' in place of letters");
+        assertThatThrownBy(() -> warnings("a,Подпишитесь на рассылку,drop", Charset.forName("windows-1251")))
+                .hasMessageStartingWith("t.csv:2: ")
+                .hasMessageEndingWith("save the file as CSV UTF-8)");
+    }
+
+    @Test
+    void correctLinesGiveNoWarning() throws IOException {
+        String rows = """
+                a,DEVENEZ ABONNÉ\u00A0!,drop
+                a,Viel Spaß…,drop
+                a,Got a tip? See a.example/tips?from=footer,drop
+                a,Really?? Tell us,drop
+                a,版权,drop
+                a,<p>Share</p>,drop
+                """;
+        assertThat(warnings(rows, UTF_8)).isEmpty();
+    }
+
+    @Test
+    void aRowForAnArchiveAppliesToEverySiteWithAWarning() throws IOException {
+        String row = "web.archive.org,Follow us,drop";
+        assertEquals(
+                List.of(Template.of("", "Follow us", Action.DROP)),
+                read(("site,line,decision\n" + row).getBytes(UTF_8)));
+        assertThat(warnings(row, UTF_8)).singleElement(STRING).contains("t.csv:2: ", "applies to every site");
+    }
+
+    private static List<String> warnings(String rows, Charset encoding) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        byte[] bytes = ("site,line,decision\n" + rows).getBytes(encoding);
+        TemplateFile.read(new ByteArrayInputStream(bytes), "t.csv", warnings::add);
+        return warnings;
     }
 
     @Test

@@ -209,7 +209,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             return read;
         }
         model.requireTemplateSupport(read);
-        templateFile = SharedModel.readTemplates(templates.get(), spark);
+        templateFile = SharedModel.readTemplates(templates.get(), spark, console::complain);
         return read.withTemplates(read.templates().plus(templateFile));
     }
 

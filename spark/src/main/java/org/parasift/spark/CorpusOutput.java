@@ -27,6 +27,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.read.RecordLimit;
+import org.parasift.io.internal.write.Csv;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -141,6 +142,7 @@ record CorpusOutput(Path folder, FileSystem files) {
         // The model comes last, because a resumed run that finds it does not learn again.
         if (model.supportsTemplates()) {
             ByteArrayOutputStream table = new ByteArrayOutputStream();
+            Csv.writeByteOrderMark(table);
             TemplateFile.write(model.templates(), table);
             write(new Path(folder, TEMPLATES), table.toByteArray());
         }

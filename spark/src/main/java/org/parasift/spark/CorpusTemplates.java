@@ -30,7 +30,6 @@ import org.parasift.classify.internal.template.ArticleLines;
 import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
 import org.parasift.classify.internal.template.Observation;
-import org.parasift.classify.internal.template.TemplateModel;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.template.ArticlePages;
 import org.parasift.text.Article;
@@ -49,11 +48,9 @@ final class CorpusTemplates {
             .add("article", DataTypes.LongType)
             .add("line", DataTypes.StringType)
             .add("score", DataTypes.DoubleType)
-            .add("otherLanguage", DataTypes.BooleanType)
             .add("overlap", DataTypes.DoubleType)
-            .add("nameOverlap", DataTypes.DoubleType)
-            .add("beforeProse", DataTypes.BooleanType)
-            .add("tableRow", DataTypes.BooleanType);
+            .add("place", DataTypes.StringType)
+            .add("inCopy", DataTypes.BooleanType);
 
     private CorpusTemplates() {}
 
@@ -70,7 +67,7 @@ final class CorpusTemplates {
             shared.unpersist();
         }
         return new TemplateLearner.Result(
-                SiteTemplates.of(candidates.decide(TemplateModel.builtIn())),
+                SiteTemplates.of(candidates.decide()),
                 totals.getLong(0),
                 Math.toIntExact(totals.getLong(1)),
                 totals.getLong(2),
@@ -140,11 +137,9 @@ final class CorpusTemplates {
                 seen.article(),
                 seen.line(),
                 seen.score(),
-                seen.otherLanguage(),
                 seen.overlap(),
-                seen.nameOverlap(),
-                seen.beforeProse(),
-                seen.tableRow());
+                seen.place().name(),
+                seen.inCopy());
     }
 
     private static Observation observation(Row row) {
@@ -153,11 +148,9 @@ final class CorpusTemplates {
                 row.getLong(1),
                 row.getString(2),
                 row.getDouble(3),
-                row.getBoolean(4),
-                row.getDouble(5),
-                row.getDouble(6),
-                row.getBoolean(7),
-                row.getBoolean(8));
+                row.getDouble(4),
+                Observation.Place.valueOf(row.getString(5)),
+                row.getBoolean(6));
     }
 
     /** Computes the rows in parallel, and then streams them to the driver in partitions of a bounded size. */

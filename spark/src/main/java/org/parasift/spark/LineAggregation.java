@@ -4,7 +4,6 @@ import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
 import static org.apache.spark.sql.functions.count;
 import static org.apache.spark.sql.functions.count_distinct;
-import static org.apache.spark.sql.functions.count_if;
 import static org.apache.spark.sql.functions.lit;
 import static org.apache.spark.sql.functions.max;
 import static org.apache.spark.sql.functions.min;
@@ -38,15 +37,13 @@ final class LineAggregation {
     static final StructType LINES = new StructType()
             .add("site", DataTypes.StringType, false)
             .add("article", DataTypes.LongType, false)
-            .add("fingerprint", DataTypes.LongType, false)
             .add("opensArticle", DataTypes.BooleanType, false)
             .add("key", DataTypes.LongType, false)
             .add("match", DataTypes.StringType, false)
             .add("variant", DataTypes.IntegerType, false)
             .add("length", DataTypes.IntegerType, false)
             .add("mass", DataTypes.IntegerType, false)
-            .add("position", DataTypes.IntegerType, false)
-            .add("repeats", DataTypes.IntegerType, false);
+            .add("occurrence", DataTypes.LongType, false);
 
     private LineAggregation() {}
 
@@ -59,15 +56,13 @@ final class LineAggregation {
             return RowFactory.create(
                     article.site(),
                     id,
-                    article.fingerprint(),
                     i == 0,
                     line.key(),
                     line.match().name(),
                     line.variant(),
                     line.length(),
                     Line.mass(line.match(), line.length()),
-                    line.position(),
-                    line.repeats());
+                    line.occurrence(article.fingerprint()));
         });
     }
 
@@ -97,13 +92,8 @@ final class LineAggregation {
                         sum("weight").as("weight"),
                         count_distinct(col("variant")).as("variants"),
                         max("length").as("maxLength"),
-                        sum("position").as("positions"),
-                        sum(col("position").multiply(col("position"))).as("squaredPositions"),
-                        count_if(col("position").equalTo(0)).as("first"),
-                        count_if(col("position").equalTo(ArticleLines.UNIT)).as("last"),
-                        sum("repeats").as("repeats"),
-                        min("fingerprint").as("example"),
-                        max("fingerprint").as("secondExample"))
+                        min("occurrence").as("earliest"),
+                        max("occurrence").as("latest"))
                 .join(sites, "site");
     }
 
@@ -128,13 +118,8 @@ final class LineAggregation {
                 asLong(row, "weight"),
                 asInt(row, "variants"),
                 asInt(row, "maxLength"),
-                asLong(row, "positions"),
-                asLong(row, "squaredPositions"),
-                asInt(row, "first"),
-                asInt(row, "last"),
-                asLong(row, "repeats"),
-                asLong(row, "example"),
-                asLong(row, "secondExample"));
+                asLong(row, "earliest"),
+                asLong(row, "latest"));
     }
 
     private static int asInt(Row row, String column) {

@@ -18,11 +18,14 @@ import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
+import org.apache.spark.sql.catalyst.analysis.UnresolvedAttribute;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.Rescue;
 
@@ -170,7 +173,7 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return this;
     }
 
-    /** Sets the column with each text's site or URL. Without one, a web page uses the URL that it declares. */
+    /** Sets the column with each text's site or URL, which may be nested, as in {@code metadata.url}. Without one, a web page uses the URL that it declares. */
     public ParagraphTransformer setSiteCol(String column) {
         set(siteCol, column);
         return this;
@@ -217,7 +220,8 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
 
     /** Registers the {@link SqlFunctions} with the current model, templates and other settings of this stage. */
     public void registerFunctions(SparkSession spark) {
-        SqlFunctions.register(spark, broadcast(spark));
+        SiteTemplates file = readTemplates(spark);
+        SqlFunctions.register(spark, broadcast(file, spark), coverage(file, spark));
     }
 
     @Override
@@ -226,13 +230,24 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         Column site = getOrDefault(siteCol).isEmpty()
                 ? functions.lit("")
                 : functions.col(getOrDefault(siteCol)).cast(DataTypes.StringType);
+        SparkSession spark = texts.sparkSession();
+        SiteTemplates file = readTemplates(spark);
         return texts.withColumn(
                 getOrDefault(outputCol),
-                SqlFunctions.resultsFunction(broadcast(texts.sparkSession())).apply(text, site));
+                SqlFunctions.resultsFunction(broadcast(file, spark), coverage(file, spark))
+                        .apply(text, site));
     }
 
-    private Broadcast<SharedModel> broadcast(SparkSession spark) {
-        Model read = withTemplates(readModel(spark), spark);
+    private StageCoverage coverage(SiteTemplates file, SparkSession spark) {
+        String name = getOrDefault(templates);
+        return StageCoverage.of(name, new TemplateCoverage(name, file), spark);
+    }
+
+    private Broadcast<SharedModel> broadcast(SiteTemplates file, SparkSession spark) {
+        Model read = readModel(spark);
+        if (!getOrDefault(templates).isEmpty()) {
+            read = read.withTemplates(read.templates().plus(file));
+        }
         if (isDefined(dropThreshold)) {
             read = read.withDropThreshold((Double) getOrDefault(dropThreshold));
         }
@@ -253,12 +268,10 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         }
     }
 
-    private Model withTemplates(Model read, SparkSession spark) {
+    private SiteTemplates readTemplates(SparkSession spark) {
         String file = getOrDefault(templates);
         try {
-            return file.isEmpty()
-                    ? read
-                    : read.withTemplates(read.templates().plus(SharedModel.readTemplates(file, spark)));
+            return file.isEmpty() ? SiteTemplates.NONE : SharedModel.readTemplates(file, spark, StageCoverage::warn);
         } catch (IOException e) {
             throw new UncheckedIOException(file, e);
         }
@@ -267,8 +280,10 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     @Override
     public StructType transformSchema(StructType schema) {
         schema.fieldIndex(getOrDefault(inputCol));
-        if (!getOrDefault(siteCol).isEmpty()) {
-            schema.fieldIndex(getOrDefault(siteCol));
+        String site = getOrDefault(siteCol);
+        if (!site.isEmpty()) {
+            // A nested field, such as metadata.url, is resolved when the stage runs.
+            schema.fieldIndex(UnresolvedAttribute.parseAttributeName(site).head());
         }
         return schema.add(getOrDefault(outputCol), RowClassifier.visibleColumns((Boolean) getOrDefault(spans)));
     }

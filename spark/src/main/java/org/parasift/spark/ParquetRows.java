@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.json.NestedFields;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.NestedText;
@@ -116,6 +117,8 @@ final class ParquetRows implements Serializable {
             if (!names[i].equals("text")
                     && (value instanceof Number || SparkValues.text(value).isPresent())) {
                 members.put(names[i], SparkValues.cell(value));
+            } else if (isNested || NestedFields.describesOrigin(names[i])) {
+                NestedFields.add(names[i], SparkValues.json(value), members);
             }
         }
         return TableRow.of(members);

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.spark.sql.Column;
@@ -26,6 +27,7 @@ import org.parasift.classify.Outcome;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.Topic;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
@@ -156,8 +158,8 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
         };
     }
 
-    /** Returns the values of {@link #COLUMNS} for the value of a column, whose site may be a URL. */
-    Object[] classify(@Nullable String text, @Nullable String site) {
+    /** Returns the values of {@link #COLUMNS} for the value of a column, whose site may be a URL, and reports the site that applied. */
+    Object[] classify(@Nullable String text, @Nullable String site, Consumer<String> sites) {
         if (text == null) {
             return failed("no text");
         }
@@ -165,9 +167,11 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
             return failed(tooLong(text));
         }
         Cleaned cleaned = clean(text);
-        return cleaned.result.verdicts().isEmpty()
-                ? failed("no paragraph (expected a line that is not blank)")
-                : values(cleaned.result, cleaned.text(site), cleaned.page);
+        if (cleaned.result.verdicts().isEmpty()) {
+            return failed("no paragraph (expected a line that is not blank)");
+        }
+        sites.accept(cleaned.site(site));
+        return values(cleaned.result, cleaned.text(site), cleaned.page);
     }
 
     /** Describes a text that exceeds {@link #LARGEST}. */
@@ -193,6 +197,14 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
 
     /** A cleaned value, which has an outline if it is written as Markdown. */
     record Cleaned(CleanedArticle result, Optional<WebPage> page, Optional<Outline> outline) {
+        /** Returns the site whose templates applied: the given one, or else the one that the page declares. */
+        String site(@Nullable String given) {
+            String name = SiteNames.normalize(Objects.requireNonNullElse(given, ""));
+            return name.isEmpty() && page.isPresent()
+                    ? SiteNames.ofPage(page.get().metadata().url())
+                    : name;
+        }
+
         /** Returns the cleaned text. Links are resolved against the URL that the page declares, or else the site's. */
         String text(@Nullable String site) {
             String address = page.map(own -> own.metadata().url())

@@ -9,6 +9,7 @@ import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
@@ -61,9 +62,11 @@ final class SharedModel implements Serializable {
     }
 
     /** Reads a template file, which is found as in {@link #read}. */
-    static SiteTemplates readTemplates(String name, SparkSession spark) throws IOException {
+    static SiteTemplates readTemplates(String name, SparkSession spark, Consumer<String> warnings) throws IOException {
         File local = new File(name);
-        return local.exists() ? TemplateFile.read(local.toPath()) : TemplateFile.read(open(name, spark), name);
+        return local.exists()
+                ? TemplateFile.read(local.toPath(), warnings)
+                : TemplateFile.read(open(name, spark), name, warnings);
     }
 
     private static InputStream open(String name, SparkSession spark) throws IOException {

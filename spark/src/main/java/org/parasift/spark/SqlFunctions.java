@@ -38,39 +38,42 @@ public final class SqlFunctions {
 
     /** Registers the functions with the built-in text and markup models. */
     public static void register(SparkSession spark) {
-        register(spark, SharedModel.of(ParagraphClassifier.builtIn().model(), MarkupChoice.builtIn(false), spark));
+        register(
+                spark,
+                SharedModel.of(ParagraphClassifier.builtIn().model(), MarkupChoice.builtIn(false), spark),
+                StageCoverage.none(spark));
     }
 
     /** Registers the functions with a model, which classifies web pages by their text. */
     public static void register(SparkSession spark, Model model) {
-        register(spark, SharedModel.of(model, MarkupChoice.TEXT_ONLY, spark));
+        register(spark, SharedModel.of(model, MarkupChoice.TEXT_ONLY, spark), StageCoverage.none(spark));
     }
 
     /** Spark allows one number of arguments per name, so the variants with a site have their own names. */
-    static void register(SparkSession spark, Broadcast<SharedModel> shared) {
-        UDF2<String, String, Row> judge = judge(shared);
+    static void register(SparkSession spark, Broadcast<SharedModel> shared, StageCoverage coverage) {
+        UDF2<String, String, Row> judge = judge(shared, coverage);
         UDF2<String, String, Row[]> classify = (text, site) -> text == null
                 ? null
-                : RowClassifier.paragraphs(clean(shared, text, site).result());
-        UDF2<String, String, String> clean =
-                (text, site) -> text == null ? null : clean(shared, text, site).text(site);
+                : RowClassifier.paragraphs(clean(shared, coverage, text, site).result());
+        UDF2<String, String, String> clean = (text, site) ->
+                text == null ? null : clean(shared, coverage, text, site).text(site);
         UDF2<String, String, Row[]> spans = (text, site) -> text == null
                 ? null
-                : RowClassifier.spans(clean(shared, text, site).result());
+                : RowClassifier.spans(clean(shared, coverage, text, site).result());
         UDFRegistration udfs = spark.udf();
         udfs.register("parasift_judge", evaluatedOnce(functions.udf(withoutSite(judge), columns(shared))));
         udfs.register("parasift_classify", withoutSite(classify), RowClassifier.PARAGRAPHS);
         udfs.register("parasift_clean", withoutSite(clean), DataTypes.StringType);
         udfs.register("parasift_spans", withoutSite(spans), RowClassifier.SPANS);
-        udfs.register("parasift_judge_on_site", resultsFunction(shared));
+        udfs.register("parasift_judge_on_site", resultsFunction(shared, coverage));
         udfs.register("parasift_classify_on_site", classify, RowClassifier.PARAGRAPHS);
         udfs.register("parasift_clean_on_site", clean, DataTypes.StringType);
         udfs.register("parasift_spans_on_site", spans, RowClassifier.SPANS);
     }
 
     /** Returns a function from a text and its site to the columns of {@link RowClassifier}. */
-    static UserDefinedFunction resultsFunction(Broadcast<SharedModel> shared) {
-        return evaluatedOnce(functions.udf(judge(shared), columns(shared)));
+    static UserDefinedFunction resultsFunction(Broadcast<SharedModel> shared, StageCoverage coverage) {
+        return evaluatedOnce(functions.udf(judge(shared, coverage), columns(shared)));
     }
 
     /** Keeps Spark from classifying once for each selected field of a struct. */
@@ -82,10 +85,10 @@ public final class SqlFunctions {
         return text -> function.call(text, "");
     }
 
-    private static UDF2<String, String, Row> judge(Broadcast<SharedModel> shared) {
+    private static UDF2<String, String, Row> judge(Broadcast<SharedModel> shared, StageCoverage coverage) {
         int length = columns(shared).length();
         return (text, site) ->
-                RowFactory.create(Arrays.copyOf(rows(shared, site).classify(text, site), length));
+                RowFactory.create(Arrays.copyOf(rows(shared, site).classify(text, site, coverage::add), length));
     }
 
     private static StructType columns(Broadcast<SharedModel> shared) {
@@ -99,11 +102,16 @@ public final class SqlFunctions {
                 shared.value().writesMarkdown());
     }
 
-    private static RowClassifier.Cleaned clean(Broadcast<SharedModel> shared, String text, @Nullable String site) {
+    private static RowClassifier.Cleaned clean(
+            Broadcast<SharedModel> shared, StageCoverage coverage, String text, @Nullable String site) {
         if (text.length() > RowClassifier.LARGEST) {
             throw new IllegalArgumentException(
                     RowClassifier.tooLong(text) + "; parasift_judge(text) gives such a text a status");
         }
-        return rows(shared, site).clean(text);
+        RowClassifier.Cleaned cleaned = rows(shared, site).clean(text);
+        if (!cleaned.result().verdicts().isEmpty()) {
+            coverage.add(cleaned.site(site));
+        }
+        return cleaned;
     }
 }

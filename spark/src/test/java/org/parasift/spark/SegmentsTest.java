@@ -122,7 +122,7 @@ class SegmentsTest {
         Path out = run(in, "learned", "--learn-templates");
 
         assertThat(out.resolve("_templates.csv"))
-                .hasContent(Local.parasift("templates", in).out());
+                .hasContent("\uFEFF" + Local.parasift("templates", in).out());
         assertThat(out.resolve("_templates.csv")).content().contains(SiteCorpus.FOOTER);
         assertThat(first(out).<String>getAs("cleaned")).isNotBlank().doesNotContain(SiteCorpus.FOOTER);
     }

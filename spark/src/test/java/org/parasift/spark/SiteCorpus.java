@@ -14,7 +14,8 @@ import org.parasift.train.io.JsonWriter;
 /** Generates articles of several sites, with different stories and recurring lines. */
 final class SiteCorpus {
     /** Ends every article of {@code a.example}, and one of {@code b.example}. */
-    static final String FOOTER = "Our correspondents report from the capitals of forty countries.";
+    static final String FOOTER =
+            "The harbour almanac was founded by two brothers in 1871 and was printed until the flood.";
 
     static final String INDONESIAN_FOOTER = "Dapatkan berita pilihan kami setiap hari langsung di ponsel Anda.";
 

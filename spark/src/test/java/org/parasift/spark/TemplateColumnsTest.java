@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import java.util.logging.Logger;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
@@ -40,10 +43,12 @@ class TemplateColumnsTest {
                 StructType.fromDDL("text string, url string"));
     }
 
+    private Path templates() throws IOException {
+        return Files.writeString(folder.resolve("t.csv"), "site,line,decision\na.example," + LAST_LINE + ",drop\n");
+    }
+
     private ParagraphTransformer stage() throws IOException {
-        Path file =
-                Files.writeString(folder.resolve("t.csv"), "site,line,decision\na.example," + LAST_LINE + ",drop\n");
-        return new ParagraphTransformer().setTemplates(file.toUri().toString());
+        return new ParagraphTransformer().setTemplates(templates().toUri().toString());
     }
 
     private static List<Boolean> values(Dataset<Row> rows, String expression) {
@@ -72,6 +77,73 @@ class TemplateColumnsTest {
         }
         assertThat(values(articles(), "contains(parasift_clean(text), 'NATO')"))
                 .containsExactly(true, true, true, false);
+    }
+
+    @Test
+    void theSiteMayBeNestedAndArchived() throws IOException {
+        Dataset<Row> nested = articles()
+                .limit(1)
+                .selectExpr("text", "named_struct('url', concat('https://archive.ph/newest/', url)) as metadata");
+        ParagraphTransformer stage = stage().setSiteCol("metadata.url");
+        assertThat(stage.transformSchema(nested.schema()).fieldNames()).contains("parasift");
+        assertThat(values(stage.transform(nested), "contains(parasift.cleaned, 'NATO')"))
+                .containsExactly(false);
+    }
+
+    @Test
+    void aStageWarnsOnceIfNoPartitionHasASiteOfTheFile() throws IOException, TimeoutException {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(ParagraphTransformer.class.getName());
+        log.setFilter(entry -> {
+            if (entry.getMessage().contains(folder.getFileName().toString())) {
+                warnings.add(entry.getMessage());
+            }
+            return false;
+        });
+        try {
+            ParagraphTransformer stage = stage().setSiteCol("url");
+            stage.transform(articles()
+                            .where("url is not null or text like '<%'")
+                            .repartition(3))
+                    .collectAsList();
+            Local.SPARK.sparkContext().listenerBus().waitUntilEmpty();
+            assertThat(warnings).isEmpty();
+
+            Dataset<Row> others =
+                    stage.transform(articles().where("url = 'b.example'").repartition(2));
+            others.collectAsList();
+            others.collectAsList();
+            stage.registerFunctions(Local.SPARK);
+            articles().limit(2).selectExpr("parasift_clean(text)").collectAsList();
+            Local.SPARK.sparkContext().listenerBus().waitUntilEmpty();
+            assertThat(warnings)
+                    .satisfiesExactly(
+                            first ->
+                                    assertThat(first).contains("t.csv: none of its sites is in the input", "b.example"),
+                            second -> assertThat(second).contains("articles without a site"));
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    @Test
+    void theJobFindsTheSiteInAStructOrMap() throws IOException {
+        Path file = templates();
+        for (String metadata : List.of("named_struct", "map")) {
+            String input = folder.resolve(metadata).toString();
+            articles()
+                    .limit(1)
+                    .selectExpr("text", metadata + "('url', url) as metadata")
+                    .write()
+                    .parquet(input);
+            Local.Run job = Local.spark(input, input + "-out", "--templates", file, "--any-topic");
+            assertThat(values(Local.SPARK.read().parquet(input + "-out"), "contains(cleaned, 'NATO')"))
+                    .as(job.err())
+                    .containsExactly(false);
+            assertThat(Local.parasift("clean", input, "--templates", file, "--any-topic")
+                            .err())
+                    .contains("templates removed 1 line");
+        }
     }
 
     @Test

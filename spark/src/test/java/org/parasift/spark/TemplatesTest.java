@@ -105,7 +105,7 @@ class TemplatesTest {
     @Test
     void theTableEqualsThatOfTheCommandLine() throws IOException {
         assertThat(learned.resolve("_templates.csv"))
-                .hasContent(Local.parasift("templates", corpus).out());
+                .hasContent("\uFEFF" + Local.parasift("templates", corpus).out());
     }
 
     @Test

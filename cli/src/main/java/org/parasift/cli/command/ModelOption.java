@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +78,7 @@ public final class ModelOption {
     /** The bytes of a model from a pipe, once they have been read to find its kind. */
     private byte @Nullable [] piped;
 
+    private final List<String> templateWarnings = new ArrayList<>();
     private SiteTemplates templates = SiteTemplates.NONE;
 
     /** Selects the built-in model unless the user names another. */
@@ -163,7 +166,7 @@ public final class ModelOption {
         }
         read = keepOtherLanguages ? read.keepOtherLanguages() : read;
         read = anyTopic ? read.anySubject() : read;
-        return withTemplates(withDropThreshold(read));
+        return withTemplates(withDropThreshold(read), console);
     }
 
     private Model withDropThreshold(Model read) {
@@ -177,12 +180,14 @@ public final class ModelOption {
         return read.withDropThreshold(dropThreshold);
     }
 
-    private Model withTemplates(Model read) throws IOException {
+    private Model withTemplates(Model read, Console console) throws IOException {
         if (templateFile == null) {
             return read;
         }
         requireTemplateSupport(read);
-        templates = TemplateFile.read(templateFile);
+        templateWarnings.clear();
+        templates = TemplateFile.read(templateFile, templateWarnings::add);
+        templateWarnings.forEach(console::complain);
         return read.withTemplates(read.templates().plus(templates));
     }
 
@@ -198,6 +203,11 @@ public final class ModelOption {
     /** Returns the rows of the {@code --templates} file, once the model has been read. */
     public SiteTemplates templates() {
         return templates;
+    }
+
+    /** Returns the warnings that were printed when the {@code --templates} file was read. */
+    public List<String> templateWarnings() {
+        return List.copyOf(templateWarnings);
     }
 
     /** Returns a check that the sites of the {@code --templates} file occur in the input, once the model has been read. */

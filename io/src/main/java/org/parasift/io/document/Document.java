@@ -1,5 +1,6 @@
 package org.parasift.io.document;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
+import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.Article;
@@ -115,7 +117,7 @@ public sealed interface Document {
     record Text(String id, Article article, Origin origin) implements Document {
         /** {@return the article's site, or an empty string if it is unknown} */
         public String site() {
-            return Site.of(members(), id, origin.folder());
+            return Site.of(siteFields(), id, origin.folder());
         }
 
         /**
@@ -125,12 +127,12 @@ public sealed interface Document {
          * @return the site in lower case, or an empty string if it is unknown
          */
         public String templateSite() {
-            return Site.forTemplates(members(), id, origin.folder(), pageUrl());
+            return Site.forTemplates(siteFields(), id, origin.folder(), pageUrl());
         }
 
         /** {@return the article's <code>http</code> or <code>https</code> address, or an empty string if it is unknown} */
         public String url() {
-            return Site.url(members(), id, pageUrl());
+            return Site.url(siteFields(), id, pageUrl());
         }
 
         private String pageUrl() {
@@ -183,9 +185,25 @@ public sealed interface Document {
             return url.isEmpty() ? members().getOrDefault("site", "") : url;
         }
 
+        /** Returns the members, and those of objects such as {@code metadata}. */
+        private Map<String, String> siteFields() {
+            Optional<JsonNode> json = origin.json().map(JsonObject::metadata);
+            Map<String, String> members = members(json);
+            Map<String, String> fields = new LinkedHashMap<>(members);
+            members.forEach((name, value) -> NestedFields.add(name, value, fields));
+            json.ifPresent(object -> object.properties().stream()
+                    .filter(member -> member.getValue().isContainerNode())
+                    .forEach(member -> NestedFields.add(member.getKey(), member.getValue(), fields)));
+            return fields;
+        }
+
         private Map<String, String> members() {
+            return members(origin.json().map(JsonObject::metadata));
+        }
+
+        private Map<String, String> members(Optional<JsonNode> json) {
             Map<String, String> members = new LinkedHashMap<>();
-            origin.json().ifPresent(line -> line.metadata().properties().stream()
+            json.ifPresent(object -> object.properties().stream()
                     .filter(member ->
                             member.getValue().isTextual() || member.getValue().isNumber())
                     .forEach(member ->

@@ -4,13 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.text.SiteNames;
 
 /**
  * Determines an article's site. It tries, in order, a site field or a folder such as {@code site=cnn}, the host of the
- * URL, the source field, and the first folder whose name is not a number.
+ * URL, the same fields in the record's metadata, the source field, and the first folder whose name is not a number. The
+ * address of a web archive or redirector counts as the address that it embeds, and is skipped if it embeds none.
  */
 public final class Site {
     /** Field names as {@link FieldNames#plain} returns them, in order of preference. */
@@ -21,6 +23,13 @@ public final class Site {
 
     /** This field names a collection rather than a site if the record also has a URL. */
     private static final String SOURCE = "source";
+
+    /** The prefixes of nested fields, such as {@code metadata.url}. */
+    private static final List<String> METADATA = List.of("metadata", "meta");
+
+    /** LangChain's {@code metadata.source} is a path if the document was loaded from a file. */
+    private static final Pattern FILE = Pattern.compile(
+            "(?i)[/\\\\]|\\.(?:txt|md|pdf|s?html?|xml|csv|tsv|jsonl?|docx?|pptx?|xlsx?|epub|eml|rtf|rst)$");
 
     private static final Pattern URL = Pattern.compile("(?i)https?://[^/:?#\\s]");
 
@@ -35,14 +44,11 @@ public final class Site {
      */
     public static String of(Map<String, String> members, String id, String folder) {
         Map<String, String> known = fields(members, folder);
-        Stream<String> hosts =
-                ADDRESSES.stream().flatMap(name -> SiteNames.host(known.getOrDefault(name, "")).stream());
-        return named(known, NAMES)
-                .or(hosts::findFirst)
-                .or(() -> named(known, List.of(SOURCE)))
-                .or(() -> id.startsWith("http") ? SiteNames.host(id) : Optional.empty())
+        return inFields(known, SiteNames::host)
+                .or(() -> source(known))
+                .or(() -> id.startsWith("http") ? SiteNames.host(SiteNames.original(id)) : Optional.empty())
                 .or(() -> namedFolder(folder))
-                .orElse("");
+                .orElse(known.getOrDefault("site", "")); // labelled data can still be split by an archive's name
     }
 
     /**
@@ -53,14 +59,9 @@ public final class Site {
      */
     public static String forTemplates(Map<String, String> members, String id, String folder, String pageUrl) {
         Map<String, String> known = fields(members, folder);
-        Stream<String> fields = ADDRESSES.stream().map(name -> known.getOrDefault(name, ""));
-        Stream<String> urls = Stream.of(id, pageUrl).filter(Site::isUrl);
-        return named(known, NAMES)
-                .or(() -> Stream.concat(fields, urls)
-                        .filter(address ->
-                                isUrl(address) || SiteNames.host(address).isPresent())
-                        .findFirst())
-                .or(() -> named(known, List.of(SOURCE)))
+        return inFields(known, Site::address)
+                .or(() -> first(Stream.of(id, pageUrl).filter(Site::isUrl), Site::address))
+                .or(() -> source(known))
                 .or(() -> namedFolder(folder))
                 .map(SiteNames::normalize)
                 .orElse("");
@@ -73,8 +74,12 @@ public final class Site {
      */
     public static String url(Map<String, String> members, String id, String pageUrl) {
         Map<String, String> known = fields(members, "");
-        Stream<String> fields = ADDRESSES.stream().map(name -> known.getOrDefault(name, ""));
-        return Stream.concat(fields, Stream.of(id, pageUrl, known.getOrDefault(SOURCE, "")))
+        return Stream.of(
+                        values(known, ADDRESSES),
+                        nested(known, ADDRESSES),
+                        Stream.of(id, pageUrl, known.getOrDefault(SOURCE, "")),
+                        nested(known, List.of(SOURCE)))
+                .flatMap(Function.identity())
                 .map(String::strip)
                 .filter(Site::isUrl)
                 .findFirst()
@@ -105,11 +110,42 @@ public final class Site {
                 .findFirst();
     }
 
-    private static Optional<String> named(Map<String, String> known, List<String> names) {
-        return names.stream()
-                .map(name -> known.getOrDefault(name, ""))
+    /** Returns the site that a site or URL field gives, preferring the record's own fields to its metadata. */
+    private static Optional<String> inFields(Map<String, String> known, Function<String, Optional<String>> ofAddress) {
+        return first(values(known, NAMES), Site::name)
+                .or(() -> first(values(known, ADDRESSES), ofAddress))
+                .or(() -> first(nested(known, ADDRESSES), ofAddress))
+                .or(() -> first(nested(known, List.of(SOURCE)).filter(Site::isUrl), ofAddress))
+                .or(() -> first(nested(known, NAMES), Site::name)); // metadata.domain may be a topic
+    }
+
+    private static Optional<String> source(Map<String, String> known) {
+        Stream<String> inMetadata = nested(known, List.of(SOURCE))
+                .filter(value -> !FILE.matcher(value).find());
+        return first(Stream.concat(values(known, List.of(SOURCE)), inMetadata), Site::name);
+    }
+
+    private static Stream<String> values(Map<String, String> known, List<String> names) {
+        return names.stream().map(name -> known.getOrDefault(name, ""));
+    }
+
+    private static Stream<String> nested(Map<String, String> known, List<String> names) {
+        return METADATA.stream().flatMap(prefix -> names.stream().map(name -> known.getOrDefault(prefix + name, "")));
+    }
+
+    private static Optional<String> first(Stream<String> values, Function<String, Optional<String>> site) {
+        return values.filter(value -> !value.isEmpty())
+                .map(SiteNames::original)
                 .filter(value -> !value.isEmpty())
-                .findFirst()
-                .map(site -> SiteNames.host(site).orElse(site));
+                .flatMap(value -> site.apply(value).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> name(String value) {
+        return Optional.of(SiteNames.host(value).orElse(value));
+    }
+
+    private static Optional<String> address(String value) {
+        return isUrl(value) ? Optional.of(value) : SiteNames.host(value);
     }
 }

@@ -1,14 +1,10 @@
 package org.parasift.train.io;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.parasift.io.internal.json.JsonValues;
+import org.parasift.io.internal.json.SerializedValues;
 
 /**
  * Converts values to plain text: HTML, lists of paragraphs or blocks in Python or JSON syntax, and escaped line breaks in TSV.
@@ -18,20 +14,6 @@ import org.parasift.io.internal.json.JsonValues;
  * @param notices receives the warnings
  */
 public record WrittenText(RecordOptions options, Notices notices) {
-    private static final ObjectMapper LISTS = JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
-            .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
-
-    private static final Pattern LIST = Pattern.compile("\\s*+(?:\\[\\s*+\\{?|\\{)\\s*+['\"]");
-
-    /** Matches a quoted string, or else a constant that Python spells differently from JSON. */
-    private static final Pattern PYTHON_CONSTANT =
-            Pattern.compile("'(?:[^'\\\\]++|\\\\.)*+'?|\"(?:[^\"\\\\]++|\\\\.)*+\"?|(None|True|False|nan)");
-
-    private static final Pattern PYTHON_HEX = Pattern.compile("\\\\x([0-9a-f]{2})");
-
     /** Excludes the start of a name in a Windows path. */
     private static final Pattern LINE_END = Pattern.compile("\\\\n(?=\\\\|$|[^\\p{Ll}_])");
 
@@ -52,23 +34,16 @@ public record WrittenText(RecordOptions options, Notices notices) {
     }
 
     private static String listed(String value) {
-        if (!LIST.matcher(value).lookingAt()) {
-            return value;
+        return SerializedValues.parse(value).map(parts -> listed(parts, value)).orElse(value);
+    }
+
+    private static String listed(JsonNode parts, String value) {
+        if (parts.isArray() && JsonValues.of(parts).allMatch(JsonNode::isTextual)) {
+            return JsonValues.of(parts).map(JsonNode::asText).collect(Collectors.joining("\n"));
         }
-        try {
-            String json = PYTHON_CONSTANT
-                    .matcher(PYTHON_HEX.matcher(value).replaceAll("\\\\u00$1"))
-                    .replaceAll(token -> token.group(1) == null ? "$0" : "null");
-            JsonNode parts = LISTS.readTree(json);
-            if (parts.isArray() && JsonValues.of(parts).allMatch(JsonNode::isTextual)) {
-                return JsonValues.of(parts).map(JsonNode::asText).collect(Collectors.joining("\n"));
-            }
-            String text = JsonParagraphs.ofText(
-                    parts.has("text") ? parts.get("text") : parts.has("rendered") ? parts.get("rendered") : parts);
-            return text.isEmpty() ? value : text;
-        } catch (JsonProcessingException e) {
-            return value; // prose in brackets
-        }
+        String text = JsonParagraphs.ofText(
+                parts.has("text") ? parts.get("text") : parts.has("rendered") ? parts.get("rendered") : parts);
+        return text.isEmpty() ? value : text;
     }
 
     /** Converts an unquoted TSV value. */

@@ -31,6 +31,33 @@ class SiteTest {
     }
 
     @Test
+    void anAddressThatNamesNoPublisherIsSkipped() {
+        Map<String, String> members = Map.of(
+                "domain", "news.google.com", "url", "https://news.google.com/read/CBMiAAAA", "source", "Courier");
+        assertThat(Site.of(members, "", "")).isEqualTo("Courier");
+        assertThat(Site.forTemplates(members, "", "", "")).isEqualTo("courier");
+        assertThat(Site.forTemplates(members, "https://t.co/x", "", "https://a.example/1"))
+                .isEqualTo("a.example");
+        assertThat(Site.forTemplates(Map.of("url", "https://archive.ph/Ab3dE"), "", "", ""))
+                .isEmpty();
+    }
+
+    @Test
+    void theRecordsOwnFieldsPrecedeItsMetadata() {
+        assertThat(Site.of(Map.of("url", "https://a.example/1", "metadata.domain", "news"), "", ""))
+                .isEqualTo("a.example");
+        assertThat(Site.of(Map.of("source", "crawl", "metadata.url", "https://a.example/1"), "", ""))
+                .isEqualTo("a.example");
+    }
+
+    @Test
+    void aFileInTheMetadataIsNotASite() {
+        assertThat(site("metadata.source", "saved/story")).isEmpty();
+        assertThat(site("metadata.source", "story.pdf")).isEmpty();
+        assertThat(site("metadata.source", "https://a.example/story.pdf")).isEqualTo("a.example");
+    }
+
+    @Test
     void aFolderOfArticlesIsASite() {
         assertThat(Site.of(Map.of(), "a1.txt", "2026/day=1/cnn/07/")).isEqualTo("cnn");
         assertThat(Site.of(Map.of(), "a1.txt", "")).isEmpty();

@@ -46,13 +46,13 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
         articles(folder.resolve("fresh-articles.csv"), "site")
                 .values()
                 .forEach(rows -> add(sets, "recent articles", rows));
-        // These are the only labelled articles whose text is not in a CSV file or the raw collection.
+        // These are the only random articles whose text is not in a CSV file or the raw collection.
         Set<String> listed = new HashSet<>();
         data.raw().forEach(raw -> listed.add(raw.article().id()));
         sets.values()
                 .forEach(rows -> rows.forEach(row -> listed.add(row.article().id())));
         labelled.forEach((id, rows) -> {
-            if (!listed.contains(id)) {
+            if (!listed.contains(id) && !data.chosen().contains(id)) {
                 add(sets, "scraped articles", rows);
             }
         });

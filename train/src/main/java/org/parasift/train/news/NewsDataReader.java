@@ -24,6 +24,7 @@ import org.parasift.train.corpus.SubjectTable;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.builtin.SelectedArticles;
 import org.parasift.train.news.internal.builtin.WebPages;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.WrittenTexts;
@@ -31,8 +32,8 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
 /**
  * Reads the training data of the built-in model. The folder must contain {@code articles-dev.csv}, {@code
  * articles-other.csv}, {@code pages-train.csv}, {@code headlines.csv}, {@code articles-raw.jsonl.gz}, {@code
- * fresh-articles.csv}, {@code fresh-pages.csv} and the web pages in {@code html/}, and the {@link RecentArticles} if
- * they are labelled. Label files refer to its paragraphs by article ID and index.
+ * fresh-articles.csv}, {@code fresh-pages.csv} and the web pages in {@code html/}, and the texts of the recent and the
+ * selected articles if they are labelled. Label files refer to its paragraphs by article ID and index.
  *
  * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
  */
@@ -94,6 +95,10 @@ public final class NewsDataReader {
                 (pageIds.contains(row.article().id()) ? pagesRead : labelled).add(row);
             }
         }
+        for (Example row : recent.withoutTest(selected(folder, labelFiles))) {
+            chosen.add(row.article().id());
+            labelled.add(row);
+        }
         // Labels of a label file replace those that the collection gives the same page.
         pages.stream().filter(row -> !chosen.contains(row.article().id())).forEach(pagesRead::add);
         pagesRead.addAll(fresh(folder.resolve("fresh-pages.csv")));
@@ -112,6 +117,15 @@ public final class NewsDataReader {
         Map<String, Integer> clusters = NewsData.clusters(labelled, pagesRead, raw);
         return new NewsData(labelled, pagesRead, raw, titles, clickbait, clusters, chosen, hashes)
                 .withoutSites(recent.testSites());
+    }
+
+    private List<Example> selected(Path folder, LabelFiles labels) throws IOException {
+        if (labels.topicFolder().isEmpty()) {
+            return List.of();
+        }
+        return SelectedArticles.read(folder, labels.topicFolder().get(), SelectedArticles.ENGLISH, hashes).stream()
+                .flatMap(article -> article.rows().stream())
+                .toList();
     }
 
     private List<Example> englishWebPages(Path file) throws IOException {

@@ -71,6 +71,11 @@ public record RecentArticles(
         return sites(test);
     }
 
+    /** Returns the rows whose articles share neither a site nor an agency story with the test set. */
+    List<Example> withoutTest(List<Example> rows) {
+        return without(test, rows);
+    }
+
     /** Reads all articles of the file, without labels, except those that resemble the test set. */
     List<RawArticle> allButTest(Path folder) throws IOException {
         List<Example> firstLines = new ArrayList<>();

@@ -8,6 +8,8 @@ final class RemovalCounts {
     private double missedSpam;
     private double lostStory;
     private double keptStory;
+    private double removedSpamChars;
+    private double missedSpamChars;
     private double lostChars;
     private double keptChars;
 
@@ -20,6 +22,8 @@ final class RemovalCounts {
             sum.missedSpam += weights[i] * part.missedSpam;
             sum.lostStory += weights[i] * part.lostStory;
             sum.keptStory += weights[i] * part.keptStory;
+            sum.removedSpamChars += weights[i] * part.removedSpamChars;
+            sum.missedSpamChars += weights[i] * part.missedSpamChars;
             sum.lostChars += weights[i] * part.lostChars;
             sum.keptChars += weights[i] * part.keptChars;
         }
@@ -29,8 +33,10 @@ final class RemovalCounts {
     void add(boolean spam, boolean removed, int length) {
         if (spam && removed) {
             removedSpam++;
+            removedSpamChars += length;
         } else if (spam) {
             missedSpam++;
+            missedSpamChars += length;
         } else if (removed) {
             lostStory++;
             lostChars += length;
@@ -54,6 +60,10 @@ final class RemovalCounts {
 
     double f1() {
         return ratio(2 * removedSpam, missedSpam + lostStory);
+    }
+
+    double f1OfChars() {
+        return ratio(2 * removedSpamChars, missedSpamChars + lostChars);
     }
 
     double spamRemoved() {

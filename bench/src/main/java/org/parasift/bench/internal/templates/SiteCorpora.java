@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.classify.Template.Match;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Hashes;
@@ -23,7 +24,7 @@ import org.parasift.train.topic.TopicData;
 
 /** Reads the labels of lines, together with more articles from the same sites. */
 public final class SiteCorpora {
-    /** The unlabelled articles that training may use, relative to the data folder. */
+    /** The articles of the training sites, relative to the data folder. */
     public static final List<String> TRAINING = List.of(
             TopicData.POOL,
             "text-news.jsonl.xz",
@@ -35,6 +36,9 @@ public final class SiteCorpora {
     public static final List<String> OTHER_LANGUAGES =
             List.of("languages/sites-dev.jsonl.xz", "languages/sites-dev-labels.csv");
 
+    /** The English development articles, and their labels. */
+    public static final List<String> ENGLISH = List.of("english-sites.jsonl.xz", "english-sites-labels.csv");
+
     private static final int MAX_TRAINING_ARTICLES = 400;
     private static final int MAX_TEST_ARTICLES = 60;
 
@@ -43,17 +47,17 @@ public final class SiteCorpora {
     private final SortedMap<String, String> hashes = new TreeMap<>();
 
     /**
-     * A labelled line. In training, the label applies to all lines of the site that match it.
+     * A labelled line.
      *
      * @param paragraph the line's index in its article
      */
-    record Label(SiteArticle article, int paragraph, Match match, boolean spam) {
+    record Label(SiteArticle article, int paragraph, boolean spam) {
         String line() {
             return article.article().text(paragraph);
         }
     }
 
-    /** The labels of one site, and a random sample of its articles that includes the labelled ones. */
+    /** The labels of one site, and a random sample of its articles that includes the labelled ones, in file order. */
     record Site(String name, List<SiteArticle> articles, List<Label> labels) {}
 
     /** The articles of one site in one file. */
@@ -70,35 +74,35 @@ public final class SiteCorpora {
         return hashes;
     }
 
-    List<Site> training() throws IOException {
-        Map<Match, Path> files = new TreeMap<>();
-        for (Match match : Match.values()) {
-            files.put(match, labels.resolve(match.name().toLowerCase(Locale.ROOT) + ".csv"));
-        }
+    /** Returns the training sites, with a label for one occurrence of each line that recurs on them. */
+    List<Site> recurringLines() throws IOException {
+        List<Path> files = Stream.of("words.csv", "names.csv", "prefix.csv")
+                .map(labels::resolve)
+                .toList();
         return read(TRAINING, files, MAX_TRAINING_ARTICLES);
     }
 
-    WrittenLines written() throws IOException {
-        return WrittenLines.read(labels.resolve(".."), hashes);
+    List<Site> english() throws IOException {
+        return read(ENGLISH.subList(0, 1), List.of(data.resolve(ENGLISH.get(1))), MAX_TEST_ARTICLES);
     }
 
-    /** Returns English sites that neither the built-in model nor the template model was trained on. */
+    /** Returns English sites that the built-in model was not trained on. */
     List<Site> englishTest() throws IOException {
-        return read(List.of(TopicData.POOL), Map.of(Match.WORDS, labels.resolve("test.csv")), MAX_TEST_ARTICLES);
+        return read(List.of(TopicData.POOL), List.of(labels.resolve("test.csv")), MAX_TEST_ARTICLES);
     }
 
     List<Site> otherLanguages() throws IOException {
         Path file = data.resolve(OTHER_LANGUAGES.get(1));
-        return read(OTHER_LANGUAGES.subList(0, 1), Map.of(Match.WORDS, file), MAX_TEST_ARTICLES);
+        return read(OTHER_LANGUAGES.subList(0, 1), List.of(file), MAX_TEST_ARTICLES);
     }
 
     /** Returns the sites of {@link #otherLanguages}, with the labels of other articles, on which nothing was tuned. */
     List<Site> otherLanguagesTest() throws IOException {
         Path file = labels.resolveSibling("languages").resolve("test.csv");
-        return read(OTHER_LANGUAGES.subList(0, 1), Map.of(Match.WORDS, file), MAX_TEST_ARTICLES);
+        return read(OTHER_LANGUAGES.subList(0, 1), List.of(file), MAX_TEST_ARTICLES);
     }
 
-    private List<Site> read(List<String> texts, Map<Match, Path> labelFiles, int maxArticles) throws IOException {
+    private List<Site> read(List<String> texts, List<Path> labelFiles, int maxArticles) throws IOException {
         Map<Group, List<SiteArticle>> groups = new HashMap<>();
         Map<String, Group> groupOf = new HashMap<>();
         Map<String, SiteArticle> byId = new HashMap<>();
@@ -117,22 +121,22 @@ public final class SiteCorpora {
             });
         }
         Map<String, Site> sites = new TreeMap<>();
-        for (Map.Entry<Match, Path> file : labelFiles.entrySet()) {
-            LabelTable table = LabelTable.read(file.getValue());
-            hashes.put(withFolder(file.getValue()), table.hash());
+        for (Path file : labelFiles) {
+            LabelTable table = LabelTable.read(file);
+            hashes.put(withFolder(file), table.hash());
             for (LabelTable.Row row : table.rows()) {
                 SiteArticle article = byId.get(row.article());
                 if (article == null
                         || row.paragraph() >= article.article().paragraphs().size()) {
                     String found = "paragraph " + row.paragraph() + " of " + row.article();
-                    throw new InputException(file.getValue().toString(), row.line(), found, "a line in " + texts);
+                    throw new InputException(file.toString(), row.line(), found, "a line in " + texts);
                 }
                 List<SiteArticle> all = groups.getOrDefault(groupOf.get(row.article()), List.of());
                 Site site = sites.computeIfAbsent(
                         article.site(), name -> new Site(name, sample(all, maxArticles), new ArrayList<>()));
                 if (row.sure() != Sure.NO) {
-                    site.labels.add(new Label(
-                            article, row.paragraph(), file.getKey(), row.label().equals("spam")));
+                    site.labels.add(
+                            new Label(article, row.paragraph(), row.label().equals("spam")));
                 }
             }
         }
@@ -150,10 +154,11 @@ public final class SiteCorpora {
         Map<String, String> order = new HashMap<>();
         articles.forEach(one ->
                 order.put(one.article().id(), Hashes.sha256(one.article().id().getBytes(StandardCharsets.UTF_8))));
-        return articles.stream()
+        Set<SiteArticle> sampled = articles.stream()
                 .sorted(Comparator.comparing(
                         one -> order.getOrDefault(one.article().id(), "")))
                 .limit(size)
-                .toList();
+                .collect(Collectors.toSet());
+        return articles.stream().filter(sampled::contains).toList();
     }
 }

@@ -31,6 +31,9 @@ import org.parasift.train.news.RecentArticles;
 public final class TemplateBenchmark {
     private static final String MODEL = "model alone";
     private static final String TEMPLATES = "model and site templates";
+    private static final String BASELINES = " The counting rule removes a line that is in three stories of its site and"
+            + " has a spam probability of 0.1, or in five stories and a quarter of the site's. Deduplication removes"
+            + " every line that occurs twice in the corpus, after CCNet's normalization.";
     private static final double[] THRESHOLDS = {0.95, 0.9, 0.7, 0.6, 0.5, 0.4, 0.3};
     private static final int ROUNDS = 1000;
     private static final long SEED = 1;
@@ -44,36 +47,53 @@ public final class TemplateBenchmark {
 
     /** Measures templates on the test and development sites, and the thresholds on the blind test set. */
     public ScoreReport run(SiteCorpora corpora, RecentArticles blind) throws IOException {
-        List<Site> englishSites = corpora.englishTest();
-        List<Site> otherSites = corpora.otherLanguagesTest();
-        List<Site> developmentSites = corpora.otherLanguages();
+        List<Site> englishSites = corpora.english();
+        List<Site> englishTest = corpora.englishTest();
+        List<Site> otherSites = corpora.otherLanguages();
+        List<Site> otherTest = corpora.otherLanguagesTest();
+        List<Site> trainingSites = corpora.recurringLines();
         Map<String, List<RemovalCounts>> english = bySite(englishSites);
         List<Table> tables = List.of(
                 table(
-                        "English",
+                        "English, development set",
                         describe(englishSites)
-                                + " Neither the paragraph model nor the template model was trained on these sites, but one error found here led to"
-                                + " more training data, so the result is optimistically biased. Two sites supply over half of the boilerplate.",
+                                + " The thresholds of the templates and of the counting rule were chosen on these lines, so"
+                                + " both results are optimistically biased. Two sites supply most of the boilerplate."
+                                + BASELINES,
                         english),
                 table(
-                        "Other languages",
-                        describe(otherSites)
-                                + " Neither model was trained on these sites, and the labels informed no setting.",
-                        bySite(otherSites)),
+                        "English, test set",
+                        describe(englishTest)
+                                + " The model was not trained on these sites, and already finds almost all of their"
+                                + " boilerplate. Two sites supply over half of it.",
+                        bySite(englishTest)),
                 table(
                         "Other languages, development set",
-                        describe(developmentSites)
-                                + " These are other articles from the same sites. The features of both models were chosen while watching them.",
-                        bySite(developmentSites)),
+                        describe(otherSites)
+                                + " The model was not trained on these sites, but its settings and the thresholds of the"
+                                + " templates were chosen on these lines.",
+                        bySite(otherSites)),
+                table(
+                        "Other languages, test set",
+                        describe(otherTest)
+                                + " These are other articles from the same sites, whose labels informed no setting.",
+                        bySite(otherTest)),
+                table(
+                        "Recurring lines of the training sites",
+                        describe(trainingSites)
+                                + " Each is one occurrence of a recurring line, so the last column leaves out all other story"
+                                + " text. The model was trained on many of these sites, and the thresholds of the templates"
+                                + " were chosen on these lines.",
+                        bySite(trainingSites)),
                 thresholds(blind.test()));
         SortedMap<String, String> hashes = new TreeMap<>(blind.hashes());
         hashes.putAll(corpora.hashes());
         RemovalCounts before = total(english.getOrDefault(MODEL, List.of()));
         RemovalCounts after = total(english.getOrDefault(TEMPLATES, List.of()));
-        String input = englishSites.size() + otherSites.size() + " sites, model-labelled";
+        String input = "model-labelled lines of articles from other people's scrapers";
         return new ScoreReport("templates", "Site templates and the drop threshold", tables, hashes, input)
                 .withFinding(
-                        "On %d unseen English sites, templates change spam F1 from %.3f to %.3f, and %.2f%% of the story"
+                        "On the %d English development sites, templates change spam F1 from %.3f to %.3f, and %.2f%% of the story"
                                 + " characters are kept.",
                         englishSites.size(), before.f1(), after.f1(), 100 * after.storyCharsKept());
     }
@@ -93,6 +113,11 @@ public final class TemplateBenchmark {
         results.put(
                 TEMPLATES, count(sites, removals(ArticleCleaner.of(classifier).withTemplates(templates))));
         results.put(MODEL, count(sites, model));
+        results.put(
+                "model and counting rule",
+                sites.stream()
+                        .map(site -> count(site, model.or(new CountingRule(site, classifier)::removes)))
+                        .toList());
         results.put("model and deduplication", count(sites, model.or(deduplication)));
         results.put("deduplication alone", count(sites, deduplication));
         return results;
@@ -107,15 +132,15 @@ public final class TemplateBenchmark {
     }
 
     private static List<RemovalCounts> count(List<Site> sites, Predicate<Label> removes) {
-        List<RemovalCounts> bySite = new ArrayList<>();
-        for (Site site : sites) {
-            RemovalCounts counts = new RemovalCounts();
-            site.labels()
-                    .forEach(label -> counts.add(
-                            label.spam(), removes.test(label), label.line().length()));
-            bySite.add(counts);
+        return sites.stream().map(site -> count(site, removes)).toList();
+    }
+
+    private static RemovalCounts count(Site site, Predicate<Label> removes) {
+        RemovalCounts counts = new RemovalCounts();
+        for (Label label : site.labels()) {
+            counts.add(label.spam(), removes.test(label), label.line().length());
         }
-        return bySite;
+        return counts;
     }
 
     private static Table table(String title, String text, Map<String, List<RemovalCounts>> results) {
@@ -133,16 +158,15 @@ public final class TemplateBenchmark {
                     method.equals(TEMPLATES) ? TableValue.strong(method) : method,
                     new Estimate(total.f1(), intervals.low(0), intervals.high(0)),
                     meanOfSites,
+                    total.f1OfChars(),
                     total.missed(),
                     total.lost(),
                     total.storyCharsKept()));
         });
-        String method =
-                " Intervals are 95% intervals by site. Deduplication removes every line that occurs twice in the"
-                        + " corpus, after CCNet's normalization.";
-        String head = "Method | Spam F1 | Mean F1 of sites with spam | Spam lines missed | Story lines lost"
-                + " | Story characters kept";
-        return new Table(title, text + method, head, rows).withChart("Spam F1, higher is better", "Spam F1", "Method");
+        String head = "Method | Spam F1 | Mean F1 of sites with spam | Spam F1 by characters | Spam lines missed"
+                + " | Story lines lost | Story characters kept";
+        return new Table(title, text + " Intervals are 95% intervals by site.", head, rows)
+                .withChart("Spam F1, higher is better", "Spam F1", "Method");
     }
 
     private Table thresholds(List<Example> test) {

@@ -1,8 +1,8 @@
 /**
- * Fits and measures the model that decides site templates. Not public API.
+ * Measures site templates. Not public API.
  *
- * <p>Start with {@code TemplateTraining} and {@code TemplateBenchmark}. {@code SiteCorpora} reads their data, and
- * {@code TrainingSamples} derives the training corpora from it.
+ * <p>Start with {@code TemplateBenchmark}. {@code SiteCorpora} reads its data, and {@code CountingRule} and
+ * {@code Deduplication} are its baselines.
  */
 @NullMarked
 package org.parasift.bench.internal.templates;

@@ -6,17 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.parasift.bench.internal.templates.SiteCorpora.Label;
 import org.parasift.bench.internal.templates.SiteCorpora.Site;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Template.Match;
-import org.parasift.classify.internal.template.TemplateModel;
-import org.parasift.classify.internal.template.Wording;
 import org.parasift.text.Article;
 
 class TemplateBenchmarkTest {
@@ -37,8 +34,7 @@ class TemplateBenchmarkTest {
             List<String> lines = List.of(briefs.get(2 * i), HEADING, briefs.get(2 * i + 1), FOOTER);
             articles.add(new SiteArticle("site" + number, "Story " + i, Article.of(number + "-" + i, lines)));
         }
-        List<Label> labels = List.of(
-                new Label(articles.get(0), 1, Match.WORDS, false), new Label(articles.get(0), 3, Match.WORDS, true));
+        List<Label> labels = List.of(new Label(articles.get(0), 1, false), new Label(articles.get(0), 3, true));
         return new Site("site" + number, articles, labels);
     }
 
@@ -56,18 +52,13 @@ class TemplateBenchmarkTest {
     }
 
     @Test
-    void trainingLearnsTheLabelsAndIsRepeatable() throws IOException {
-        String weights = train();
-        TemplateModel model = TemplateModel.parse(weights);
-        assertThat(model.logOdds(new Wording().of(FOOTER, Match.WORDS))).isPositive();
-        assertThat(model.logOdds(new Wording().of(HEADING, Match.WORDS))).isNegative();
-        assertThat(train()).isEqualTo(weights);
-    }
+    void theCountingRuleRemovesAnyFrequentLineButCountsCopiesOnce() throws IOException {
+        Site site = site(0);
+        ParagraphClassifier classifier = ParagraphClassifier.builtIn().anyTopic();
+        assertThat(site.labels()).allMatch(new CountingRule(site, classifier)::removes);
 
-    private static String train() throws IOException {
-        WrittenLines written = WrittenLines.read(LABELS, new TreeMap<>());
-        List<TrainingRows.Row> rows =
-                TrainingRows.of(List.of(site(0), site(1), site(2)), written, ParagraphClassifier.builtIn());
-        return new TemplateTraining(rows, written, new TreeMap<>(), 0.78).weightsFile();
+        Site copies =
+                new Site(site.name(), Collections.nCopies(12, site.articles().get(0)), site.labels());
+        assertThat(site.labels()).noneMatch(new CountingRule(copies, classifier)::removes);
     }
 }

@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.pass;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
@@ -15,9 +14,9 @@ import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.classify.internal.template.VisibleWords;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
@@ -38,6 +37,10 @@ public final class TemplatePass implements Pass {
     private final String dropLabel;
     private final TextModelScorer textScorer;
     private final TemplateKeys keys = new TemplateKeys();
+    private final TemplateKeys visibleKeys = new TemplateKeys();
+
+    /** An article with the keys of its title and its site. */
+    private record Source(Article article, VisibleWords visible, long headline, long site) {}
 
     public TemplatePass(TemplateIndex index, String dropLabel, TextModelScorer textScorer) {
         this.index = index;
@@ -53,9 +56,12 @@ public final class TemplatePass implements Pass {
                 || table.filteredTopic().status() == Topic.Status.OFF_TOPIC) {
             return;
         }
-        String title = table.settings().title();
-        keys.open(title, 0, title.length());
-        long headline = keys.key(Match.WORDS);
+        keys.open(table.settings().title());
+        Source source = new Source(
+                article,
+                new VisibleWords(article),
+                keys.key(Match.WORDS),
+                table.settings().site());
         List<Span> spans = contentSpans(table, article);
         for (int first = 0, end; first < spans.size(); first = end) {
             Unit unit = table.get(spans.get(first).unit());
@@ -63,13 +69,13 @@ public final class TemplatePass implements Pass {
             while (end < spans.size() && spans.get(end).unit() == unit.index) {
                 end++;
             }
-            Template template = find(table, unit, article, spans.subList(first, end), headline);
+            Template template = find(unit, source, spans.subList(first, end));
             if (template != null) {
                 apply(template, unit);
             }
         }
-        applyToDividedLines(table, article, spans, headline);
-        keys.open("", 0, 0); // releases the text
+        applyToDividedLines(table, source, spans);
+        keys.open(""); // releases the text
     }
 
     private static List<Span> contentSpans(UnitTable table, Article article) {
@@ -89,9 +95,9 @@ public final class TemplatePass implements Pass {
     }
 
     /** Applies the template for a whole line to all its pieces, unless one of them continues on another line. */
-    private void applyToDividedLines(UnitTable table, Article article, List<Span> spans, long headline) {
+    private void applyToDividedLines(UnitTable table, Source source, List<Span> spans) {
         for (int first = 0, end; first < spans.size(); first = end) {
-            Paragraph line = article.paragraphs().get(spans.get(first).line());
+            Paragraph line = source.article.paragraphs().get(spans.get(first).line());
             Unit best = table.get(spans.get(first).unit());
             for (end = first + 1; end < spans.size() && spans.get(end).line() == line.index(); end++) {
                 best = Unit.moreLikeStory(best, table.get(spans.get(end).unit()));
@@ -99,7 +105,7 @@ public final class TemplatePass implements Pass {
             if (end - first == 1 || continuesUnit(spans, first) || continuesUnit(spans, end)) {
                 continue;
             }
-            Template template = find(table, best, article, List.of(span(line, best)), headline);
+            Template template = find(best, source, List.of(span(line, best)));
             for (int i = first; template != null && i < end; i++) {
                 apply(template, table.get(spans.get(i).unit()));
             }
@@ -113,36 +119,34 @@ public final class TemplatePass implements Pass {
     }
 
     /** Returns a template that keeps any of the spans, or else the first of those that drop all of them, or null. */
-    private @Nullable Template find(UnitTable table, Unit unit, Article article, List<Span> spans, long headline) {
+    private @Nullable Template find(Unit unit, Source source, List<Span> spans) {
         if (unit.decision == Decision.DROP && (unit.basis == Basis.SUBJECT || unit.basis == Basis.ERROR_PAGE)) {
             return null;
         }
         Template dropping = null;
         boolean allDropped = true;
         for (Span span : spans) {
-            keys.open(article.text(), span.start(), span.end());
-            Template template = index.find(table.settings().site(), keys, score(unit));
-            if (template == null && spans.size() == 1 && hasSyntax(table, span)) {
-                String visible = Objects.requireNonNull(table.layout()).layout().text(unit.index);
-                keys.open(visible, 0, visible.length());
-                template = index.find(table.settings().site(), keys, score(unit));
-            }
+            List<TemplateKeys> forms = open(source, span);
+            Template template = index.find(source.site, forms, score(unit));
             if (template != null && template.action() == Action.KEEP) {
                 return template;
             }
             // An article's own headline recurs as a teaser in other articles.
-            allDropped &= template != null && keys.key(Match.WORDS) != headline;
+            allDropped &= template != null && forms.get(forms.size() - 1).key(Match.WORDS) != source.headline;
             dropping = dropping == null ? template : dropping;
         }
         return allDropped ? dropping : null;
     }
 
-    /** Tests for a span that is all of its unit, but longer because of Markdown syntax. */
-    private static boolean hasSyntax(UnitTable table, Span span) {
-        UnitLayout layout = table.layout();
-        return layout != null
-                && layout.kind(span.unit()) == Piece.Kind.LINE
-                && table.get(span.unit()).length() < span.end() - span.start();
+    /** Opens the forms of a span, the visible text last. Templates of version 0.4.0 hold Markdown source. */
+    private List<TemplateKeys> open(Source source, Span span) {
+        keys.open(source.article.text(), span.start(), span.end());
+        String visible = source.visible.of(span.start(), span.end());
+        if (visible.length() == span.end() - span.start()) {
+            return List.of(keys);
+        }
+        visibleKeys.open(visible);
+        return List.of(keys, visibleKeys);
     }
 
     private void apply(Template template, Unit unit) {

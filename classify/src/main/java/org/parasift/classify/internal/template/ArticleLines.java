@@ -19,13 +19,16 @@ import org.parasift.text.Paragraph;
  * distinct stories that contain it. All arithmetic is in integers, so the order of the articles does not matter.
  *
  * @param site the normalized name of the site
- * @param fingerprint identifies the site and the text
+ * @param fingerprint identifies the site and the text, in {@value #FINGERPRINT_BITS} bits
  * @param mass the sum of the masses of the lines
  * @param lines the first occurrence of each key
  */
 public record ArticleLines(String site, long fingerprint, long mass, List<Line> lines) {
     /** The fixed-point value of 1 in weights and positions. */
     public static final int UNIT = 1024;
+
+    /** Leaves room for a position in the same {@code long}. */
+    private static final int FINGERPRINT_BITS = 52;
 
     /** Short lines, such as menu items, say little about whether two articles tell the same story. */
     private static final int WEIGHTLESS_CHARS = 30;
@@ -38,18 +41,18 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
      *
      * @param key identifies the site, the way of matching and the line
      * @param variant identifies the line's exact words among the lines with its key
-     * @param length the number of characters
+     * @param length the number of visible characters
      * @param position the fraction of the article's other characters that precede the line, from 0 to {@link #UNIT}
-     * @param repeats the number of the article's lines that have this key
      */
-    public record Line(long key, Match match, int variant, int length, int position, int repeats) {
+    public record Line(long key, Match match, int variant, int length, int position) {
         /** Returns the line's share in the weight of its article, which counts each line once. */
         public static int mass(Match match, int length) {
             return match == Match.WORDS ? Math.max(1, length - WEIGHTLESS_CHARS) : 0;
         }
 
-        private Line repeated() {
-            return new Line(key, match, variant, length, position, repeats + 1);
+        /** Returns a value that orders the occurrences of a line by position, and contains their article's fingerprint. */
+        public long occurrence(long fingerprint) {
+            return (long) position << FINGERPRINT_BITS | fingerprint;
         }
     }
 
@@ -61,23 +64,24 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
         for (Paragraph paragraph : article.paragraphs()) {
             total += paragraph.length();
         }
+        VisibleWords visible = new VisibleWords(article);
         TemplateKeys keys = KEYS.get();
         Map<Long, Line> lines = new LinkedHashMap<>();
         long before = 0;
         for (Paragraph paragraph : article.paragraphs()) {
             int position = (int) (UNIT * before / Math.max(1, total - paragraph.length()));
             before += paragraph.length();
-            keys.open(article.text(), paragraph.start(), paragraph.end());
+            String text = visible.of(paragraph);
+            keys.open(text);
             int variant = (int) keys.key(Match.WORDS);
             for (Match match : MATCHES) {
                 long key = key(siteKey, keys, match);
                 if (key != TemplateKeys.NONE) {
-                    Line line = new Line(key, match, variant, paragraph.length(), position, 1);
-                    lines.merge(key, line, (first, again) -> first.repeated());
+                    lines.putIfAbsent(key, new Line(key, match, variant, text.length(), position));
                 }
             }
         }
-        keys.open("", 0, 0); // releases the text
+        keys.open(""); // releases the text
         long mass = 0;
         for (Line line : lines.values()) {
             mass += Line.mass(line.match, line.length);
@@ -107,6 +111,11 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
         for (int i = 0; i < text.length(); i++) {
             hash = hash * 0x100000001B3L + text.charAt(i);
         }
-        return TemplateKeys.mix(TemplateKeys.mix(hash, text.length()), site);
+        return TemplateKeys.mix(TemplateKeys.mix(hash, text.length()), site) >>> (Long.SIZE - FINGERPRINT_BITS);
+    }
+
+    /** Returns the fingerprint in a {@link Line#occurrence}. */
+    static long fingerprintOf(long occurrence) {
+        return occurrence & ((1L << FINGERPRINT_BITS) - 1);
     }
 }

@@ -1,37 +1,52 @@
 package org.parasift.classify.internal.template;
 
+import org.parasift.classify.internal.template.Observation.Place;
+import org.parasift.classify.internal.weights.Logistic;
+
 /** The evidence on one recurring line: its counts, and its observations in any order. Not thread-safe. */
-public final class Candidate {
+final class Candidate {
     /** Sums are kept in fixed point, so that they do not depend on the order of the terms. */
     private static final double SCALE = 1 << 20;
 
     /** Bounds the log-odds of a score, so that no single observation dominates. */
     private static final double MAX_LOG_ODDS = 8;
 
+    /** A headline has this many characters, and shares this fraction of its words with its story. */
+    private static final int MIN_HEADLINE_CHARS = 30;
+
+    private static final double MIN_HEADLINE_OVERLAP = 0.6;
+
+    private static final Place[] PLACES = Place.values();
+
     private final LineCounts counts;
+    private final int[] places = new int[PLACES.length];
     private String line = "";
-    private long lineArticle = Long.MAX_VALUE;
+    private long lineArticle;
     private int observations;
-    private int otherLanguage;
-    private int beforeProse;
-    private int tableRows;
+    private int copies;
     private long logOdds;
     private long overlap;
-    private long nameOverlap;
+    private double lowestScore = 1;
+    private int figures;
+    private boolean figuresVary;
+    private boolean headline;
 
     Candidate(LineCounts counts) {
         this.counts = counts;
     }
 
     void observe(Observation seen) {
-        observations++;
-        otherLanguage += seen.otherLanguage() ? 1 : 0;
-        beforeProse += seen.beforeProse() ? 1 : 0;
-        tableRows += seen.tableRow() ? 1 : 0;
+        boolean first = observations++ == 0;
+        places[seen.place().ordinal()]++;
+        copies += seen.inCopy() ? 1 : 0;
         logOdds += Math.round(SCALE * logOdds(seen.score()));
         overlap += Math.round(SCALE * seen.overlap());
-        nameOverlap += Math.round(SCALE * seen.nameOverlap());
-        if (observations == 1
+        lowestScore = Math.min(lowestScore, seen.score());
+        headline |= isHeadline(seen);
+        int seenFigures = Figures.of(seen.line()).hashCode();
+        figuresVary |= !first && seenFigures != figures;
+        figures = seenFigures;
+        if (first
                 || seen.article() < lineArticle
                 || (seen.article() == lineArticle && seen.line().compareTo(line) < 0)) {
             line = seen.line();
@@ -39,18 +54,23 @@ public final class Candidate {
         }
     }
 
-    /** Converts a probability to bounded log-odds. */
-    public static double logOdds(double probability) {
+    private static double logOdds(double probability) {
         return Math.max(-MAX_LOG_ODDS, Math.min(MAX_LOG_ODDS, StrictMath.log(probability / (1 - probability))));
     }
 
-    /** Returns the counts. */
-    public LineCounts counts() {
+    private static boolean isHeadline(Observation seen) {
+        return seen.place() == Place.OPENING
+                && seen.score() < 0.5
+                && seen.overlap() >= MIN_HEADLINE_OVERLAP
+                && seen.line().length() >= MIN_HEADLINE_CHARS;
+    }
+
+    LineCounts counts() {
         return counts;
     }
 
     /** Returns an example of the line. */
-    public String line() {
+    String line() {
         return line;
     }
 
@@ -59,33 +79,44 @@ public final class Candidate {
         return observations > 0;
     }
 
-    /** Returns the mean log-odds of the observed scores. */
-    public double meanLogOdds() {
-        return logOdds / SCALE / observations;
+    /** Returns the typical spam probability, from the mean log-odds of the observations. */
+    double score() {
+        return Logistic.of(logOdds / SCALE / observations);
+    }
+
+    double lowestScore() {
+        return lowestScore;
     }
 
     /** Returns the mean {@link Observation#overlap}. */
-    public double meanOverlap() {
+    double overlap() {
         return overlap / SCALE / observations;
     }
 
-    /** Returns the mean {@link Observation#nameOverlap}. */
-    public double meanNameOverlap() {
-        return nameOverlap / SCALE / observations;
+    /** Returns the median place, or of two the one that is closer to the story. */
+    Place place() {
+        int closer = 0;
+        for (Place place : PLACES) {
+            closer += places[place.ordinal()];
+            if (2 * closer >= observations) {
+                return place;
+            }
+        }
+        return Place.DETACHED;
     }
 
-    /** Returns the fraction of the observations that are {@link Observation#beforeProse}. */
-    public double fractionBeforeProse() {
-        return (double) beforeProse / observations;
+    /** Returns whether at least half of the observations are {@link Observation#inCopy}. */
+    boolean isInCopies() {
+        return 2 * copies >= observations;
     }
 
-    /** Returns the fraction of the observations that are a {@link Observation#tableRow}. */
-    public double fractionInTable() {
-        return (double) tableRows / observations;
+    /** Returns whether the observations differ in their {@link Figures}. */
+    boolean figuresVary() {
+        return figuresVary;
     }
 
-    /** Returns whether most observations are in a language whose words the model cannot read. */
-    public boolean isOtherLanguage() {
-        return 2 * otherLanguage > observations;
+    /** Returns whether the line is the headline of any observed article. */
+    boolean isHeadline() {
+        return headline;
     }
 }

@@ -1,6 +1,5 @@
 package org.parasift.classify.internal.template;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -85,15 +84,13 @@ public final class Candidates {
     }
 
     /** Returns the observed lines. */
-    public synchronized List<Candidate> observed() {
+    synchronized List<Candidate> observed() {
         return byKey.stream().filter(Candidate::isObserved).toList();
     }
 
     /** Returns a template for each line, sorted by site and then by descending count. */
-    public synchronized List<Template> decide(TemplateModel model) {
-        List<Template> templates = new ArrayList<>(model.decide(observed()));
-        templates.sort(FILE_ORDER);
-        return templates;
+    public synchronized List<Template> decide() {
+        return observed().stream().map(TemplateRule::decide).sorted(FILE_ORDER).toList();
     }
 
     /** Returns the number of recurring lines that exceeded the memory limit. */

@@ -4,13 +4,11 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.parasift.classify.Basis;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
-import org.parasift.text.Paragraph;
 
 /**
  * The articles to classify so that every recurring line is observed at least once. Immutable and thread-safe, and
@@ -18,11 +16,6 @@ import org.parasift.text.Paragraph;
  */
 public final class ExampleArticles implements Serializable {
     private static final long serialVersionUID = 1;
-
-    private static final int MIN_PROSE_CHARS = 50;
-
-    /** A line of this length may belong to the story although it starts with a recurring dateline. */
-    private static final int MIN_LEAD_CHARS = 120;
 
     private final long[] fingerprints;
     private final long[] keys;
@@ -47,55 +40,32 @@ public final class ExampleArticles implements Serializable {
     public List<Observation> observe(String site, Article article, List<Verdict> verdicts, String dropLabel) {
         long siteKey = siteKey(site);
         long fingerprint = ArticleLines.fingerprint(siteKey, article);
-        TemplateKeys line = new TemplateKeys();
-        StoryWords story = new StoryWords();
+        VisibleWords visible = new VisibleWords(article);
+        TemplateKeys open = new TemplateKeys();
+        List<ExampleStory.Line> lines = new ArrayList<>();
+        List<List<Long>> keysOfLines = new ArrayList<>();
         for (Verdict verdict : verdicts) {
-            line.open(
-                    article.text(),
-                    verdict.paragraph().start(),
-                    verdict.paragraph().end());
-            if (isStory(siteKey, line, verdict, dropLabel)) {
-                story.add(article.text(), line.tokens());
-            }
+            String text = visible.of(verdict.paragraph());
+            open.open(text);
+            List<Long> recurring = recurringKeys(siteKey, open);
+            keysOfLines.add(recurring);
+            lines.add(new ExampleStory.Line(
+                    text,
+                    WordStems.of(text, open.tokens()),
+                    verdict.probability(dropLabel),
+                    recurring.contains(ArticleLines.key(siteKey, open, Match.WORDS))));
         }
+        ExampleStory story = new ExampleStory(lines);
+        boolean isCopy = story.isCopy();
         List<Observation> observations = new ArrayList<>();
-        for (Verdict verdict : verdicts) {
-            Paragraph paragraph = verdict.paragraph();
-            line.open(article.text(), paragraph.start(), paragraph.end());
-            boolean otherLanguage =
-                    verdict.basis() == Basis.LANGUAGE_NEUTRAL || verdict.basis().isUnreadable();
-            for (long key : recurringKeys(siteKey, line)) {
-                boolean inStory = isStory(siteKey, line, verdict, dropLabel);
+        for (int i = 0; i < lines.size(); i++) {
+            ExampleStory.Line line = lines.get(i);
+            for (long key : keysOfLines.get(i)) {
                 observations.add(new Observation(
-                        key,
-                        fingerprint,
-                        article.text(paragraph),
-                        verdict.probability(dropLabel),
-                        otherLanguage,
-                        story.overlap(StoryWords.stems(article.text(), line.tokens()), inStory),
-                        story.overlap(StoryWords.names(article.text(), line.tokens()), inStory),
-                        isProse(verdicts, paragraph.index() + 1, dropLabel),
-                        TableRows.isInTable(article, paragraph.index())));
+                        key, fingerprint, line.text(), line.score(), story.overlap(i), story.place(i), isCopy));
             }
         }
         return observations;
-    }
-
-    private static boolean isProse(List<Verdict> verdicts, int index, String dropLabel) {
-        return index < verdicts.size()
-                && verdicts.get(index).paragraph().length() >= MIN_PROSE_CHARS
-                && verdicts.get(index).probability(dropLabel) <= 0.5;
-    }
-
-    /** Returns whether the open line does not recur, or is a paragraph of which only the prefix does. */
-    private boolean isStory(long site, TemplateKeys line, Verdict verdict, String dropLabel) {
-        List<Long> recurring = recurringKeys(site, line);
-        if (recurring.isEmpty()) {
-            return true;
-        }
-        return verdict.paragraph().length() >= MIN_LEAD_CHARS
-                && verdict.probability(dropLabel) <= 0.5
-                && recurring.equals(List.of(ArticleLines.key(site, line, Match.PREFIX)));
     }
 
     private List<Long> recurringKeys(long site, TemplateKeys line) {

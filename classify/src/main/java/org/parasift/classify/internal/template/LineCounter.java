@@ -147,13 +147,8 @@ public final class LineCounter implements Closeable {
         private int articles;
         private long weight;
         private int maxLength;
-        private long positions;
-        private long squaredPositions;
-        private int first;
-        private int last;
-        private long repeats;
-        private long example = Long.MAX_VALUE;
-        private long secondExample = Long.MIN_VALUE;
+        private long earliest = Long.MAX_VALUE;
+        private long latest = Long.MIN_VALUE;
 
         void add(Line line, int articleSite, long articleWeight, long fingerprint) {
             match = line.match();
@@ -162,31 +157,12 @@ public final class LineCounter implements Closeable {
             weight += articleWeight;
             variants.add(line.variant());
             maxLength = Math.max(maxLength, line.length());
-            positions += line.position();
-            squaredPositions += (long) line.position() * line.position();
-            first += line.position() == 0 ? 1 : 0;
-            last += line.position() == ArticleLines.UNIT ? 1 : 0;
-            repeats += line.repeats();
-            example = Math.min(example, fingerprint);
-            secondExample = Math.max(secondExample, fingerprint);
+            earliest = Math.min(earliest, line.occurrence(fingerprint));
+            latest = Math.max(latest, line.occurrence(fingerprint));
         }
 
         LineCounts counts(long key, LineCounts.Site totals) {
-            return new LineCounts(
-                    totals,
-                    key,
-                    match,
-                    articles,
-                    weight,
-                    variants.size(),
-                    maxLength,
-                    positions,
-                    squaredPositions,
-                    first,
-                    last,
-                    repeats,
-                    example,
-                    secondExample);
+            return new LineCounts(totals, key, match, articles, weight, variants.size(), maxLength, earliest, latest);
         }
     }
 }

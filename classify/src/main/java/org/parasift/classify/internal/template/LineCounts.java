@@ -4,19 +4,14 @@ import java.util.stream.LongStream;
 import org.parasift.classify.Template.Match;
 
 /**
- * The aggregates of the {@link ArticleLines.Line}s with one key. Weights and positions are in {@link ArticleLines#UNIT}s.
+ * The aggregates of the {@link ArticleLines.Line}s with one key. Weights are in {@link ArticleLines#UNIT}s.
  *
  * @param articles the number of articles with the line
  * @param weight the sum of their weights
  * @param variants the number of distinct variants
  * @param maxLength the greatest length
- * @param positions the sum of the positions
- * @param squaredPositions the sum of their squares
- * @param first the number of articles in which the position is 0
- * @param last the number of articles in which it is {@link ArticleLines#UNIT}
- * @param repeats the sum of the repeats
- * @param example the smallest fingerprint of the articles
- * @param secondExample the greatest one
+ * @param earliest the smallest {@link ArticleLines.Line#occurrence}
+ * @param latest the greatest one
  */
 public record LineCounts(
         Site site,
@@ -26,23 +21,16 @@ public record LineCounts(
         long weight,
         int variants,
         int maxLength,
-        long positions,
-        long squaredPositions,
-        int first,
-        int last,
-        long repeats,
-        long example,
-        long secondExample) {
+        long earliest,
+        long latest) {
     /** The number of articles in which a line must appear. */
     public static final int MIN_ARTICLES = 3;
 
-    /** The weight that these articles must have: less means that they are versions of one or two stories. */
-    public static final long MIN_WEIGHT = 2 * ArticleLines.UNIT;
+    /** The weight that these articles must have: less means that they are copies of one story. */
+    public static final long MIN_WEIGHT = ArticleLines.UNIT * 6 / 5;
 
     /** Longer lines are never templates. */
     private static final int MAX_LENGTH = 4000;
-
-    private static final int MIN_SENTENCE_LENGTH = 50;
 
     /** A loose match must cover this many different lines, or else it adds nothing to the strict one. */
     private static final int MIN_VARIANTS = 3;
@@ -55,9 +43,9 @@ public record LineCounts(
      */
     public record Site(String name, int articles, long weight) {}
 
-    /** Returns the fingerprints of the articles to observe. A sentence needs two, because its overlap with a story varies. */
+    /** Returns the fingerprints of the articles to observe. A teaser comes earliest in the article whose headline it is. */
     LongStream examples() {
-        return maxLength >= MIN_SENTENCE_LENGTH ? LongStream.of(example, secondExample) : LongStream.of(example);
+        return LongStream.of(earliest, latest).map(ArticleLines::fingerprintOf);
     }
 
     /** Returns whether the line recurs often enough to be considered. */

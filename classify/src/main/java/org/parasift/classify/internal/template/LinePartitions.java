@@ -25,7 +25,7 @@ import org.parasift.classify.internal.template.ArticleLines.Line;
 final class LinePartitions implements Closeable {
     static final int COUNT = 512;
 
-    private static final int RECORD_BYTES = 27;
+    private static final int RECORD_BYTES = 23;
     private static final int BLOCK_RECORDS = 1024;
     private static final int BLOCK_BYTES = BLOCK_RECORDS * RECORD_BYTES;
     private static final Match[] MATCHES = Match.values();
@@ -66,8 +66,7 @@ final class LinePartitions implements Closeable {
                 .put((byte) line.match().ordinal())
                 .putInt(line.variant())
                 .putInt(line.length())
-                .putShort((short) line.position())
-                .putInt(line.repeats());
+                .putShort((short) line.position());
     }
 
     /** Returns the key of every line in a partition. */
@@ -90,9 +89,7 @@ final class LinePartitions implements Closeable {
                 long key = block.getLong();
                 int article = block.getInt();
                 Match match = MATCHES[block.get()];
-                visitor.visit(
-                        article,
-                        new Line(key, match, block.getInt(), block.getInt(), block.getShort(), block.getInt()));
+                visitor.visit(article, new Line(key, match, block.getInt(), block.getInt(), block.getShort()));
             }
         });
     }

@@ -69,23 +69,29 @@ public final class TemplateIndex {
     /**
      * Returns the first template that keeps or drops a line, or null.
      *
-     * @param line has the line open
+     * @param forms have the line open: its source, and its visible text if that differs
      * @param score the spam probability that the model gives the line
      */
-    public @Nullable Template find(long site, TemplateKeys line, double score) {
-        Template own = site == EVERY_SITE ? null : findOn(site, line, score);
-        return own != null ? own : findOn(EVERY_SITE, line, score);
+    public @Nullable Template find(long site, List<TemplateKeys> forms, double score) {
+        Template own = site == EVERY_SITE ? null : findOn(site, forms, score);
+        return own != null ? own : findOn(EVERY_SITE, forms, score);
     }
 
-    private @Nullable Template findOn(long site, TemplateKeys line, double score) {
+    private @Nullable Template findOn(long site, List<TemplateKeys> forms, double score) {
         if (!sites.contains(site)) {
             return null;
         }
         for (Match match : STRICTEST_FIRST) {
-            long key = line.key(match);
-            Template template = key == TemplateKeys.NONE ? null : templates.get(TemplateKeys.mix(key, site));
-            if (template != null && (template.action() == Action.KEEP || score >= template.minScore())) {
-                return template;
+            Template found = null;
+            for (TemplateKeys form : forms) {
+                long key = form.key(match);
+                Template template = key == TemplateKeys.NONE ? null : templates.get(TemplateKeys.mix(key, site));
+                if (template != null && (template.action() == Action.KEEP || score >= template.minScore())) {
+                    found = found == null ? template : preferred(found, template);
+                }
+            }
+            if (found != null) {
+                return found;
             }
         }
         return null;

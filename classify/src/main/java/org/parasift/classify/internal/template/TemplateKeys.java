@@ -1,7 +1,5 @@
 package org.parasift.classify.internal.template;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.parasift.classify.Template.Match;
@@ -46,6 +44,11 @@ public final class TemplateKeys {
     private String text = "";
     private int length;
 
+    /** Opens a line. */
+    public void open(String line) {
+        open(line, 0, line.length());
+    }
+
     /** Opens a line, given as a range of a text. */
     public void open(String newText, int start, int end) {
         text = newText;
@@ -64,21 +67,6 @@ public final class TemplateKeys {
             case NAMES -> withoutNames();
             case PREFIX -> prefix();
         };
-    }
-
-    /** Returns the case-folded words that all lines with the open line's key share. */
-    List<String> fixedWords(Match match) {
-        if (match == Match.NAMES) {
-            withoutNames();
-        }
-        List<String> words = new ArrayList<>();
-        int end = match == Match.PREFIX ? prefixEnd() : tokens.size();
-        for (int i = 0; i < end; i++) {
-            if (!isNumber(i) && !(match == Match.NAMES && variable[i])) {
-                words.add(Tokenizer.fold(text.substring(tokens.start(i), tokens.end(i))));
-            }
-        }
-        return words;
     }
 
     /** Returns the tokens of the open line. */
@@ -123,9 +111,8 @@ public final class TemplateKeys {
     /** Hashes the line with each run of names, numbers and dates as one placeholder. */
     private long withoutNames() {
         int fixed = markVariables();
-        // The first word has a capital letter in any case. It starts a name in "Ann Lee writes about defence", but it
-        // is all
-        // that identifies "By Ann Lee".
+        // The first word has a capital letter in any case. It starts a name in "Ann Lee writes about defence",
+        // but it is all that identifies "By Ann Lee".
         if (isCapitalized(0) && !(fixed >= MIN_FIXED_WORDS && tokens.size() > 1 && isCapitalized(1))) {
             variable[0] = false;
             fixed++;

@@ -8,7 +8,7 @@
  *   <li>{@code ArticleLines} hashes the lines of each article.
  *   <li>{@code LineCounter} adds them up to the {@code LineCounts} of each recurring line.
  *   <li>{@code Candidates} collects these, and an {@code Observation} of each in its {@code ExampleArticles}.
- *   <li>{@code TemplateModel} turns the {@code TemplateFeatures} of each {@code Candidate} into a decision.
+ *   <li>{@code TemplateRule} decides each {@code Candidate}.
  * </ol>
  */
 @NullMarked

@@ -15,13 +15,24 @@ public final class SiteNames {
 
     private SiteNames() {}
 
-    /** Returns the host of a URL or domain name, or else the name itself, in lower case. */
+    /**
+     * Returns the host of a URL or domain name, or else the name itself, in lower case. The host is that of the {@link
+     * #original} address, so the result is empty if there is none.
+     */
     public static String normalize(String site) {
-        String name = site.strip().toLowerCase(Locale.ROOT);
+        String name = original(site.strip()).toLowerCase(Locale.ROOT);
         if (name.indexOf('/') < 0 && name.indexOf(':') < 0 && !name.startsWith("www.")) {
             return name;
         }
         return host(name).or(() -> group(URL, name)).orElse(name);
+    }
+
+    /**
+     * Returns the publisher's address. For a web archive, cache or redirector, that is the embedded address, or an empty
+     * string if there is none. Any other address or name is returned unchanged.
+     */
+    public static String original(String address) {
+        return Intermediaries.unwrap(address);
     }
 
     /** Returns the site of the URL that a page declares, or an empty string if that URL is relative. */

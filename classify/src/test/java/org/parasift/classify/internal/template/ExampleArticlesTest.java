@@ -15,7 +15,8 @@ class ExampleArticlesTest {
     private static Article report(String town) {
         String lead = "STAFF: Officials in " + town + " said on Monday that flooding had closed the northern roads, and"
                 + " that the army would bring food and water to the villages by boat.";
-        return Article.of(town, List.of(lead, HEADING, "Schools in " + town + " will stay shut until Friday."));
+        return Article.of(
+                town, List.of(lead, HEADING, "Schools in " + town + " will stay shut until Friday at the earliest."));
     }
 
     @Test
@@ -38,6 +39,7 @@ class ExampleArticlesTest {
         assertThat(seen).extracting(Observation::line).containsExactly(first.text(0), HEADING);
         assertThat(seen.get(0).overlap()).isLessThan(0.2);
         assertThat(seen.get(1).overlap()).isEqualTo(1);
+        assertThat(seen).extracting(Observation::place).containsOnly(Observation.Place.INSIDE);
     }
 
     private static Article other(String lead, String word) {

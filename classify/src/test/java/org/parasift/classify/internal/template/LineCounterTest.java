@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class LineCounterTest {
         assertThat(count(articles)).singleElement().satisfies(line -> {
             assertThat(line.site().name()).isEqualTo("a.example");
             assertThat(line.site().articles()).isEqualTo(3);
-            assertThat(line.last()).isEqualTo(3);
+            assertThat(line.articles()).isEqualTo(3);
         });
     }
 
@@ -63,8 +64,9 @@ class LineCounterTest {
                 .toList();
         assertThat(count(articles)).singleElement().satisfies(line -> {
             assertThat(line.articles()).isEqualTo(5000);
-            assertThat(line.first()).isEqualTo(5000);
-            assertThat(line.repeats()).isEqualTo(10_000);
+            LongSummaryStatistics fingerprints =
+                    articles.stream().mapToLong(ArticleLines::fingerprint).summaryStatistics();
+            assertThat(line.examples()).containsExactly(fingerprints.getMin(), fingerprints.getMax());
         });
     }
 
@@ -72,7 +74,7 @@ class LineCounterTest {
     void partitionsReturnEveryFieldOfTheirLines() throws IOException {
         Random random = new Random(1);
         List<Line> lines = IntStream.range(0, 3000)
-                .mapToObj(i -> new Line(i, Match.values()[i % 3], random.nextInt(), 1 << 20 | i, i % 1025, 70_000 + i))
+                .mapToObj(i -> new Line(i, Match.values()[i % 3], random.nextInt(), 1 << 20 | i, i % 1025))
                 .toList();
         List<Line> read = new ArrayList<>();
         try (LinePartitions partitions = new LinePartitions()) {
@@ -91,7 +93,7 @@ class LineCounterTest {
         List<LineCounts> lines = new ArrayList<>();
         for (int i = 1; i <= 100; i++) {
             int length = random.nextInt(2000);
-            lines.add(new LineCounts(site, i, Match.WORDS, 3 + i, 9999, 1, length, 0, 0, 0, 0, 3 + i, i, i));
+            lines.add(new LineCounts(site, i, Match.WORDS, 3 + i, 9999, 1, length, i, i));
         }
         List<List<Long>> results = new ArrayList<>();
         for (int round = 0; round < 20; round++) {
@@ -101,7 +103,7 @@ class LineCounterTest {
             assertThat(candidates.exampleArticles().isEmpty()).isFalse();
             long omitted = candidates.omitted();
             for (long key = omitted + 1; key <= 100; key++) {
-                candidates.observe(new Observation(key, 0, "line", 0.5, false, 0, 0, false, false));
+                candidates.observe(new Observation(key, 0, "line", 0.5, 0, Observation.Place.INSIDE, false));
             }
             results.add(candidates.observed().stream()
                     .map(line -> line.counts().key())

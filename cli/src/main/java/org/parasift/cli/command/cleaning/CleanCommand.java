@@ -385,7 +385,7 @@ public final class CleanCommand extends ArticleCommand {
 
     private RecordCleaner recordCleaner() {
         CleaningTally tally = new CleaningTally(cleaner, outcomes, rejects, guard, summary, usesTemplates());
-        ClientBatches batches = new ClientBatches(coverage);
+        ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(
                 cleaner, input, detailedRecords(), tally, requestField, batches, cannotClean, removed != null);
     }

@@ -1,9 +1,11 @@
 package org.parasift.cli.command.cleaning;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.template.SiteMatches;
@@ -17,7 +19,11 @@ final class ClientBatches {
     private final TemplateCoverage coverage;
     private final Map<String, SiteMatches> open = new HashMap<>();
 
-    ClientBatches(TemplateCoverage coverage) {
+    /** The warnings on the file itself, which the first batch to end receives. */
+    private final List<String> unreported;
+
+    ClientBatches(TemplateCoverage coverage, List<String> fileWarnings) {
+        this.unreported = new ArrayList<>(fileWarnings);
         this.coverage = coverage;
     }
 
@@ -31,9 +37,10 @@ final class ClientBatches {
     /** Ends a batch whose articles have all been answered, and returns its warnings as a line of JSON. */
     synchronized String end(String batch) {
         SiteMatches matches = Objects.requireNonNullElseGet(open.remove(batch), SiteMatches::new);
-        List<JsonWriter> warnings = coverage.warnings(matches).stream()
+        List<JsonWriter> warnings = Stream.concat(unreported.stream(), coverage.warnings(matches).stream())
                 .map(warning -> new JsonWriter().put("message", warning))
                 .toList();
+        unreported.clear();
         return new JsonWriter().put("warnings", warnings) + "\n";
     }
 }

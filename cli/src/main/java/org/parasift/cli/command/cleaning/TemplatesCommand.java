@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
@@ -17,6 +18,7 @@ import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.write.Csv;
 import org.parasift.io.internal.write.Rescue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,10 +71,13 @@ public final class TemplatesCommand extends BaseCommand {
         input.emptyRows = true;
         try (InputReadings readings = InputReadings.repeated(console, input)) {
             TemplateLearning learning = new TemplateLearning(console, readings, input.threads());
-            output.write(
-                    console,
-                    out -> TemplateFile.write(
-                            learning.learn(classifier, action -> readAndReport(readings, action)), asStream(out)));
+            output.write(console, out -> {
+                SiteTemplates templates = learning.learn(classifier, action -> readAndReport(readings, action));
+                if (output.file().isPresent()) { // programs that read a pipe do not expect the mark
+                    Csv.writeByteOrderMark(asStream(out));
+                }
+                TemplateFile.write(templates, asStream(out));
+            });
         }
     }
 

@@ -1,7 +1,9 @@
 package org.parasift.io.internal.write;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 
@@ -22,6 +24,11 @@ public final class Csv {
     /** Applies {@link #safe} unless the value is a number, such as a negative longitude. */
     static String safeUnlessNumber(String value) {
         return NUMBER.matcher(value).matches() ? value : safe(value);
+    }
+
+    /** Starts a file that people edit in Excel, which reads it as UTF-8 only after this mark. */
+    public static void writeByteOrderMark(OutputStream out) throws IOException {
+        out.write("\uFEFF".getBytes(StandardCharsets.UTF_8));
     }
 
     public static String line(Object... values) {

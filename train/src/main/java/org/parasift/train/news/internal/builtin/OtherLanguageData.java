@@ -77,6 +77,8 @@ public final class OtherLanguageData {
         Map<String, String> bodies = read.readPages();
         if (folder.isPresent()) {
             read.readScrapedArticles(folder.get(), bodies);
+            SelectedArticles.read(data, labels.orElseThrow(), SelectedArticles.OTHER_LANGUAGES, read.hashes)
+                    .forEach(read::add);
             read.written.addAll(WrittenLine.read(read.hashed(folder.get().resolve("written.txt"))));
             read.readSentences();
         }
@@ -115,9 +117,9 @@ public final class OtherLanguageData {
         return manifest;
     }
 
-    /** Returns whether this class, unlike {@code NewsDataReader}, reads the training file with a path in the data manifest. */
+    /** Returns whether this class reads a file of the data manifest that {@code NewsDataReader} may not read. */
     public static boolean isOwnFile(String path) {
-        return path.contains(FOLDER + "/") || path.contains("html/dev-");
+        return path.contains(FOLDER + "/") || path.contains("html/dev-") || path.contains("multi-pool");
     }
 
     /** Adds the web pages, and returns the main text of each by ID. */

@@ -1,0 +1,128 @@
+package org.parasift.classify.internal.template;
+
+import java.util.regex.Pattern;
+import org.parasift.classify.Template;
+import org.parasift.classify.Template.Action;
+import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.template.Observation.Place;
+
+/**
+ * Decides whether a recurring line is boilerplate. Recurring lowers the spam probability from which a line is dropped,
+ * the more so the further the line is from the story. The thresholds were selected on real labelled lines, which
+ * {@code parasift bench templates} reports.
+ */
+final class TemplateRule {
+    /** A line is about the story if the story uses this fraction of its words. */
+    private static final double RELATED_OVERLAP = 0.5;
+
+    /** A line is frequent if it is in this many distinct stories, and in this fraction of its site's. */
+    private static final int FREQUENT_STORIES = 4;
+
+    private static final double FREQUENT_FRACTION = 0.25;
+
+    /** A background sentence rarely ends this fraction of a site's stories. */
+    private static final double FOOTER_FRACTION = 0.75;
+
+    /** A line in fewer distinct stories may belong to versions of one. */
+    private static final int FEW_STORIES = 2;
+
+    /** Sub-headings, datelines and stock sentences are shorter than this. */
+    private static final int LONG_CHARS = 70;
+
+    private static final Pattern SENTENCE_END = Pattern.compile("[.!?…。！？।؟۔][\\p{Pi}\\p{Pf}\"')]*$");
+
+    /** Lines that differ from the observed ones match too, so these must be more likely spam than not. */
+    private static final double PATTERN_THRESHOLD = 0.5;
+
+    /** A pattern of names or a prefix is not dropped if it matches any observed line below this score, such as a lead. */
+    private static final double MIN_PATTERN_SCORE = 0.1;
+
+    /** Probabilities are rounded so that a template file is short and gives the same result when it is read. */
+    private static final double DECIMALS = 1000;
+
+    private TemplateRule() {}
+
+    /** Returns the template for a line. */
+    static Template decide(Candidate line) {
+        boolean isProtected = isProtected(line);
+        double probability = isProtected ? line.score() : shifted(line.score(), threshold(line));
+        double rounded = Math.floor(DECIMALS * probability) / DECIMALS;
+        LineCounts counts = line.counts();
+        return new Template(
+                counts.site().name(),
+                line.line(),
+                counts.match(),
+                !isProtected && rounded > 0.5 ? Action.DROP : Action.AUTO,
+                counts.articles(),
+                counts.site().articles(),
+                rounded,
+                0);
+    }
+
+    /** Tests for the kinds of story text that recur. The model decides each of their occurrences. */
+    private static boolean isProtected(Candidate line) {
+        if (line.place() == Place.PROMPT
+                || line.place() == Place.TABLE
+                || (isInFewStories(line.counts()) && line.isInCopies())) {
+            return true;
+        }
+        if (line.counts().match() != Match.WORDS) {
+            return line.lowestScore() < MIN_PATTERN_SCORE;
+        }
+        return line.isHeadline() || (line.figuresVary() && line.place() != Place.DETACHED);
+    }
+
+    private static double threshold(Candidate line) {
+        boolean isPattern = line.counts().match() != Match.WORDS || line.figuresVary();
+        return Math.max(thresholdOfPlace(line), isPattern ? PATTERN_THRESHOLD : 0);
+    }
+
+    private static double thresholdOfPlace(Candidate line) {
+        boolean related = line.overlap() >= RELATED_OVERLAP;
+        boolean frequent = isInFraction(line.counts(), FREQUENT_FRACTION);
+        if (!related && isFooter(line)) {
+            return 0.001;
+        }
+        if (line.place() == Place.DETACHED) {
+            if (frequent) {
+                return 0.05;
+            }
+            return related ? 0.2 : 0.1;
+        }
+        if (frequent && !related && line.counts().maxLength() >= LONG_CHARS) {
+            return 0.2;
+        }
+        if (line.place() == Place.INSIDE) {
+            return related ? 0.7 : 0.5;
+        }
+        boolean mayBeHeadline = line.place() == Place.OPENING && !frequent;
+        return related || mayBeHeadline ? 0.5 : 0.25;
+    }
+
+    /** Recognizes a footer by its place alone, because the model may not know the wording of its language. */
+    private static boolean isFooter(Candidate line) {
+        if (line.place() != Place.CLOSING && line.place() != Place.DETACHED) {
+            return false;
+        }
+        // A story does not end with a sub-heading, so this is a sign-off.
+        if (line.place() == Place.CLOSING && !SENTENCE_END.matcher(line.line()).find()) {
+            return isInFraction(line.counts(), FREQUENT_FRACTION);
+        }
+        return line.counts().maxLength() >= LONG_CHARS && isInFraction(line.counts(), FOOTER_FRACTION);
+    }
+
+    private static boolean isInFewStories(LineCounts counts) {
+        return counts.weight() < FEW_STORIES * ArticleLines.UNIT;
+    }
+
+    private static boolean isInFraction(LineCounts counts, double fraction) {
+        return counts.weight() >= FREQUENT_STORIES * ArticleLines.UNIT
+                && counts.weight() >= fraction * counts.site().weight();
+    }
+
+    /** Multiplies the odds of a score by the factor that moves the threshold to even odds. */
+    private static double shifted(double score, double threshold) {
+        double spam = score * (1 - threshold);
+        return spam / (spam + (1 - score) * threshold);
+    }
+}
