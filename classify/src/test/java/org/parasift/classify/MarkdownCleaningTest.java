@@ -63,6 +63,27 @@ class MarkdownCleaningTest {
         assertThat(clean(LEAD + END + "\n\n" + BOILERPLATE_BLOCKS.get(block))).isEqualTo(LEAD + END);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\n\n", "\\\\\n\\\\\n"})
+    void removesATeaserCardWhoseSummaryReadsLikeTheStory(String lineBreak) {
+        String card = String.join(
+                lineBreak,
+                "[![A bridge](https://news.example/bridge.jpg)",
+                "**Ecuador closes border bridge**",
+                "Soldiers closed the crossing to Peru on Thursday in a dispute over fuel.](https://news.example/closed)");
+        CleanedArticle cleaned = cleaner.clean(LEAD + card + "\n\n" + END);
+        assertThat(cleaned.text()).isEqualTo(LEAD + END);
+        assertThat(cleaned.removed()).extracting(RemovedSpan::reason).containsOnly("teaser card");
+    }
+
+    @Test
+    void keepsAWrappedLinkThatHasNoPicture() {
+        String story = LEAD
+                + "[Peru said on Monday that the bridge\nto Ecuador would stay open while\nthe ministers talk](/talks), "
+                + "and Ecuador agreed.\n\n" + END;
+        assertThat(clean(story)).isEqualTo(story);
+    }
+
     @Test
     void keepsTheDefinitionOfALinkInAnIntroducedList() {
         String story = LEAD + "The agreement was signed by these governments:\n\n- [Peru][1]\n- Chile\n\n" + END;

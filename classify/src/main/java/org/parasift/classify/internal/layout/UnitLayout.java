@@ -12,8 +12,9 @@ import org.parasift.classify.internal.text.Layout;
  * @param spans at least one per line, in text order
  * @param pieces the place of each unit in its paragraph; empty if no paragraph is divided
  * @param tied the units that may continue the sentence of the previous one, and must be kept or dropped with it
+ * @param cards the units that are teaser cards: one link around a picture and several lines of text
  */
-public record UnitLayout(Layout layout, List<Span> spans, List<Piece> pieces, BitSet tied) {
+public record UnitLayout(Layout layout, List<Span> spans, List<Piece> pieces, BitSet tied, BitSet cards) {
     /** Returns why a unit's paragraph was divided, or {@link Piece.Kind#LINE} if it was not. */
     public Piece.Kind kind(int unit) {
         return pieces.isEmpty() ? Piece.Kind.LINE : pieces.get(unit).kind();

@@ -23,6 +23,7 @@ final class UnitList {
     private final List<Span> spans = new ArrayList<>();
     private final Map<Integer, LineForm> markdownForms = new HashMap<>();
     private final BitSet tied = new BitSet();
+    private final BitSet cards = new BitSet();
     private boolean hasHeadline;
     private boolean isDivided;
 
@@ -63,6 +64,7 @@ final class UnitList {
     private void addUnit(Passage passage, Piece piece, int sourceStart, int sourceEnd) {
         if (visible.isOnlyLinks(sourceStart, sourceEnd)) {
             markdownForms.put(texts.size(), LineForm.LINKS);
+            cards.set(texts.size(), visible.isCard(passage.lines()));
         } else if (passage.kind() == Passage.Kind.TITLE && !hasHeadline) {
             markdownForms.put(texts.size(), LineForm.HEADLINE);
             hasHeadline = true;
@@ -89,6 +91,6 @@ final class UnitList {
         // A paragraph that continues after a page number precedes that line.
         spans.sort(Comparator.comparingInt(Span::line));
         Layout layout = Layout.ofUnits(PassageArticles.of(lines, passages, texts), texts, markdownForms, traits);
-        return new UnitLayout(layout, unscored.mergedWith(spans), isDivided ? pieces : List.of(), tied);
+        return new UnitLayout(layout, unscored.mergedWith(spans), isDivided ? pieces : List.of(), tied, cards);
     }
 }

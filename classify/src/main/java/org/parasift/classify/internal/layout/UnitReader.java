@@ -135,7 +135,7 @@ public final class UnitReader {
                     : span.unit();
             spans.add(new Span(lineEndingAt(source, span.end()), span.start(), span.end(), span.role(), unit));
         }
-        return new UnitLayout(layout.layout(), spans, layout.pieces(), layout.tied());
+        return new UnitLayout(layout.layout(), spans, layout.pieces(), layout.tied(), layout.cards());
     }
 
     private static int lineEndingAt(Article article, int end) {

@@ -101,6 +101,30 @@ final class VisibleText {
                 && !isPointer(line);
     }
 
+    /** Returns whether one link spans these lines, and holds a picture and at least two lines of text. */
+    boolean isCard(List<Paragraph> lines) {
+        if (lines.size() < 3) {
+            return false;
+        }
+        List<Inline> inlines = markdown.inlines();
+        int start = lines.get(0).start();
+        int lastLineStart = lines.get(lines.size() - 1).start();
+        int first = Search.first(inlines, inline -> inline.start() >= start);
+        if (first == inlines.size()) {
+            return false;
+        }
+        Inline link = inlines.get(first);
+        if (link.kind() != Inline.Kind.LINK || link.start() >= lines.get(0).end() || link.end() <= lastLineStart) {
+            return false;
+        }
+        int end = Search.first(inlines, inline -> inline.start() >= link.end());
+        return inlines.subList(first, end).stream().anyMatch(inline -> inline.kind() == Inline.Kind.IMAGE)
+                && lines.stream()
+                                .filter(line -> firstVisible(line) < line.end())
+                                .count()
+                        >= 2;
+    }
+
     /** Returns whether the article has a link or an image. */
     boolean hasLinks() {
         return !targets.isEmpty();

@@ -31,6 +31,7 @@ public final class LineResultPass implements Pass {
     private final TextModelScorer textScorer;
     private final DecisionPass decisions;
     private final Map<Role, RuleScorer> rules = new EnumMap<>(Role.class);
+    private final RuleScorer cardRule;
 
     public LineResultPass(TextModelScorer textScorer, DecisionPass decisions) {
         this.textScorer = textScorer;
@@ -41,6 +42,7 @@ public final class LineResultPass implements Pass {
         rules.put(Role.ADDRESS, new RuleScorer(layer, LineForm.LINKS.feature(), CERTAIN));
         rules.put(Role.SCRAPER_FIELD, new RuleScorer(layer, RuleScorer.SCRAPER_FIELD, CERTAIN));
         rules.put(Role.FILLER, new RuleScorer(layer, RuleScorer.FILLER, CERTAIN));
+        cardRule = new RuleScorer(layer, RuleScorer.CARD, CERTAIN);
     }
 
     @Override
@@ -50,6 +52,7 @@ public final class LineResultPass implements Pass {
             return;
         }
         Unit[] ofUnit = settleSentences(table, layout);
+        settleCards(table, layout, ofUnit);
         Map<Role, Unit> ofRole = new EnumMap<>(Role.class);
         Unit[] ofSpan = new Unit[layout.spans().size()];
         Unit[] ofLine = new Unit[table.lines()];
@@ -57,7 +60,8 @@ public final class LineResultPass implements Pass {
             Span span = layout.spans().get(i);
             if (span.role() != Role.DEPENDENT) {
                 ofSpan[i] = span.role().isFixed()
-                        ? ofRole.computeIfAbsent(span.role(), role -> byRule(role, table))
+                        ? ofRole.computeIfAbsent(
+                                span.role(), role -> byRule(Objects.requireNonNull(rules.get(role)), table))
                         : ofUnit[span.unit()];
                 addToLine(ofLine, span.line(), ofSpan[i]);
             }
@@ -104,9 +108,20 @@ public final class LineResultPass implements Pass {
         return table.get(unit - 1).basis == Basis.TEMPLATE || table.get(unit).basis == Basis.TEMPLATE;
     }
 
-    private Unit byRule(Role role, UnitTable table) {
+    /** The summary in a card reads like story text. Cards are scored all the same, as context for their neighbours. */
+    private void settleCards(UnitTable table, UnitLayout layout, Unit[] ofUnit) {
+        if (layout.cards().isEmpty()) {
+            return;
+        }
+        Unit card = byRule(cardRule, table);
+        layout.cards().stream()
+                .filter(unit -> ofUnit[unit].basis != Basis.TEMPLATE)
+                .forEach(unit -> ofUnit[unit] = card);
+    }
+
+    private Unit byRule(RuleScorer rule, UnitTable table) {
         Unit unit = Unit.outsideTable(textScorer);
-        unit.scores.compute(Objects.requireNonNull(rules.get(role)), 0);
+        unit.scores.compute(rule, 0);
         unit.prediction.set(unit.scores, table.filteredTopic());
         decisions.decide(unit, false, table.filteredTopic().status());
         return unit;

@@ -19,6 +19,9 @@ public record RuleScorer(OutputLayer outputLayer, String feature, double logOdds
     /** The feature of a line of lorem ipsum. */
     public static final String FILLER = "line:filler";
 
+    /** The feature of a Markdown link around a picture and several lines of text. */
+    public static final String CARD = "markdown:card";
+
     @Override
     public boolean score(int unit, double[] into) {
         into[0] = logOdds;
