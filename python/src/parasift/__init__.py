@@ -1,4 +1,4 @@
-"""Removes boilerplate from scraped news, and trains text classifiers. Requires Java 17 or newer.
+"""Removes boilerplate from scraped news, and trains text classifiers. Requires Java 17 or newer, or parasift[java].
 
     story = parasift.clean(text, title=title, any_topic=True).text
 

@@ -11,7 +11,7 @@ class ParasiftError(Exception):
 
 
 class JavaNotFoundError(ParasiftError):
-    """Java 17 or newer is not installed."""
+    """Java 17 or newer is not installed. The extra parasift[java] provides it."""
 
 
 class ProcessError(ParasiftError):

@@ -2,16 +2,15 @@
 
 import os
 import re
-import shutil
 import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 from ._errors import JavaNotFoundError, ParasiftError, ProcessError
+from ._runtime import INSTALL_JAVA, find_java
 
 _JAR = Path(__file__).with_name("parasift.jar")
-_INSTALL_JAVA = "install Java 17 or newer, or set JAVA_HOME"
 _COMMON_OPTIONS = (
     "-XX:+IgnoreUnrecognizedVMOptions",
     "-XX:-UsePerfData",  # a killed process would leave its counters in a temporary file
@@ -49,7 +48,7 @@ def command(arguments: Sequence[str], properties: Sequence[str] = ()) -> list[st
             options += _TRAINING_OPTIONS
             if _large_pages_need_request():
                 options.append("-XX:+UseTransparentHugePages")
-    return [_find_java(), *options, *user_options, "-jar", str(_JAR), *arguments]
+    return [find_java(), *options, *user_options, "-jar", str(_JAR), *arguments]
 
 
 def start(command: Sequence[str], **options: Any) -> "subprocess.Popen[bytes]":
@@ -85,7 +84,7 @@ def portable(arguments: Sequence[str], folder: Path) -> list[str]:
 def failure(exit_code: int | None, log: str) -> ParasiftError:
     """Returns the exception for a process that failed. The exit code is None if it is still running."""
     if "UnsupportedClassVersionError" in log:
-        return JavaNotFoundError(f"{_find_java()} is too old; {_INSTALL_JAVA}")
+        return JavaNotFoundError(f"{find_java()} is too old; {INSTALL_JAVA}")
     if exit_code is None:
         cause = "wrote unexpected output"
     elif exit_code < 0:
@@ -93,15 +92,6 @@ def failure(exit_code: int | None, log: str) -> ParasiftError:
     else:
         cause = f"exited with code {exit_code}"
     return ProcessError(f"the Java process {cause}" + (f":\n{log}" if log else ""))
-
-
-def _find_java() -> str:
-    home = os.environ.get("JAVA_HOME")
-    java = shutil.which("java", path=os.path.join(home, "bin") if home else None)
-    if java is None:
-        cause = f"JAVA_HOME is {home}, which has no bin/java" if home else "no java on the PATH"
-        raise JavaNotFoundError(f"{cause}; {_INSTALL_JAVA}")
-    return java
 
 
 def _selects_collector(user_options: Sequence[str]) -> bool:
