@@ -55,3 +55,22 @@ def about(*subjects, count=8):
     return [
         " ".join(sentence.format(*generator.sample(SUBJECTS[subject], 4)) for subject in subjects) for _ in range(count)
     ]
+
+
+def _legacy_page(label, codec, text):
+    """Returns a page that has a stray byte and is cut off inside its last character."""
+    start = f"<html><meta charset={label}><title>{text}</title><p>{text * 3}</p><p>".encode(codec)
+    return start + b"\xff " + text.encode(codec)[:-1]
+
+
+# By label, pages in charsets that need the module jdk.charsets.
+LEGACY_PAGES = {
+    label: _legacy_page(label, codec, text)
+    for label, codec, text in [
+        ("EUC-KR", "cp949", "양국 외교장관은 화요일에 회담했다"),
+        ("ISO-2022-JP", "iso2022_jp", "両国の外相は火曜日に会談した―"),
+        ("euc-jp", "euc_jp", "両国の外相は火曜日に会談した―"),
+        ("windows-1256", "cp1256", "اجتمع وزيرا الخارجية يوم الثلاثاء"),
+        ("tis-620", "cp874", "รัฐมนตรีต่างประเทศพบกันเมื่อวันอังคาร"),
+    ]
+}

@@ -1,10 +1,10 @@
 """Sends any number of texts to a process, a batch at a time."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
-from . import _columns
+from . import _columns, _records
 from ._errors import RecordError
 from ._process import Process
 
@@ -52,10 +52,20 @@ def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes])
     """Encodes each row as a request and yields its answer. The caller's iterator never runs during an exchange."""
     position = 0
     while batch := _next_batch(rows, encode):
-        lines = iter(process.exchange([request for _, request in batch if isinstance(request, bytes)]))
+        lines = iter(exchange(process, [request for _, request in batch if isinstance(request, bytes)]))
         for text, request in batch:
             yield Answer(position, text, next(lines) if isinstance(request, bytes) else request)
             position += 1
+
+
+def exchange(process: Process, requests: Sequence[bytes]) -> list[bytes]:
+    """Returns one answer for each request. Pages in a charset that Java lacks are decoded and sent again."""
+    lines = process.exchange(requests)
+    decoded = map(_records.with_decoded_page, requests, lines)
+    retries = {index: request for index, request in enumerate(decoded) if request is not None}
+    for index, line in zip(retries, process.exchange(list(retries.values())), strict=True):
+        lines[index] = line
+    return lines
 
 
 def _extend(rows: Iterator[Row], values: Iterator[object], name: str) -> Iterator[Row]:
