@@ -14,10 +14,12 @@ import java.util.stream.Stream;
  *
  * @param seconds the wall-clock time
  * @param cpuSeconds the CPU time of all threads, where available; on Linux, it includes the program's child processes
- * @param peakBytes the peak resident memory (VmHWM), or 0 if unavailable
+ * @param peakBytes the largest sum of the peak resident memory (VmHWM) of the program and its running descendants, or 0
+ *     if unavailable
  */
 public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
     private static final long POLL_MILLIS = 5;
+    private static final long MIN_SCAN_NANOS = 50_000_000;
     private static final double CLOCK_TICKS_PER_SECOND = 100;
 
     /**
@@ -37,10 +39,21 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
                     .redirectError(complaints.toFile())
                     .start();
             long peak = 0;
+            List<ProcessHandle> descendants = List.of();
+            long nextScan = MIN_SCAN_NANOS;
             Duration cpu = Duration.ZERO;
             // The last sample may be one polling interval old, so it is used only if there is no exact CPU time.
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                peak = Math.max(peak, peakBytes(process.pid()));
+                // Finding descendants reads every process of the machine, so it is done less often as time passes.
+                long elapsed = System.nanoTime() - began;
+                if (elapsed >= nextScan) {
+                    descendants = process.descendants().toList();
+                    nextScan = elapsed + Math.max(MIN_SCAN_NANOS, elapsed / 4);
+                }
+                long ofDescendants = descendants.stream()
+                        .mapToLong(child -> peakBytes(child.pid()))
+                        .sum();
+                peak = Math.max(peak, peakBytes(process.pid()) + ofDescendants);
                 cpu = process.info().totalCpuDuration().orElse(cpu);
             }
             double seconds = (System.nanoTime() - began) / 1e9;

@@ -133,6 +133,17 @@ class EndToEndTest {
         assertThat(Files.readString(out()).strip()).isEqualTo("1");
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void peakMemoryAddsUpTheProcessTree() throws Exception {
+        // Each of the two subshells holds 20 MB.
+        String script =
+                "hold() { x=$(head -c 20000000 /dev/zero | tr '\\0' x); touch \"$1\"; until [ -f \"$2\" ]; do sleep 0.1; done; sleep 1; :; }; "
+                        + "hold \"$0/a\" \"$0/b\" & hold \"$0/b\" \"$0/a\" & wait";
+        ProcessRun run = ProcessRun.of(List.of("sh", "-c", script, folder.toString()), out());
+        assertThat(run.peakBytes() / 1e6).isGreaterThan(40);
+    }
+
     private EndToEnd endToEnd(String program, int runs) throws IOException {
         Path launcher = Files.writeString(folder.resolve("parasift"), program);
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
