@@ -1,5 +1,7 @@
 package org.parasift.bench;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -9,10 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.bench.process.CleanRun;
-import org.parasift.bench.process.ProcessRun;
+import org.parasift.bench.process.Checkout;
 import org.parasift.bench.process.StartRun;
+import org.parasift.bench.process.StoppingRule;
+import org.parasift.bench.process.VersionComparison;
 import org.parasift.bench.report.Measurement;
 import org.parasift.bench.report.Report;
 import org.parasift.bench.report.RunInfo;
@@ -25,14 +29,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "release",
         header = "Compares the speed of cleaning with that of another version.",
-        description = "Measures one thread of the library with JMH, and the clean command on a corpus and on one"
-                + " article, and the start-up time of the launchers. Each version uses its own built-in model.",
+        description = "Measures the time and peak memory of cleaning 1 to 115,000 articles, from the shell and from a"
+                + " new Python process, in alternating runs. Also measures one thread of the library with JMH, and the"
+                + " start-up time of the launchers. Each version uses its own launcher, Python package and model.",
         footer = {
-            "  parasift bench release ../parasift-0.3.0 --articles articles.jsonl.gz",
+            "  parasift bench release ../parasift-0.3.0 --articles articles.jsonl.gz --pages pages.jsonl",
             "  parasift bench release --start-up ../parasift-0.3.0/parasift"
         })
 final class ReleaseCommand extends BaseCommand {
     private static final int START_UP_ROUNDS = 9;
+    private static final int JMH_FORKS = 3;
+    private static final List<Integer> ARTICLES = List.of(1, 200, 1_500, 11_546, 115_000);
+    private static final List<Integer> QUICK_ARTICLES = List.of(1, 20);
+    private static final int PAGES = 300;
+    private static final int QUICK_PAGES = 3;
 
     /** The time that a launcher may take to store its class archive in the background. */
     private static final Duration ARCHIVE_TIME = Duration.ofSeconds(20);
@@ -46,8 +56,22 @@ final class ReleaseCommand extends BaseCommand {
     @Option(
             names = "--articles",
             paramLabel = "FILE",
-            description = "JSON Lines with a text field, optionally compressed. JMH uses the first 2,000.")
+            description = "JSON Lines with a text field, optionally compressed. They are repeated as needed.")
     private @Nullable Path articleFile;
+
+    @Option(
+            names = "--pages",
+            paramLabel = "FILE",
+            description = "JSON Lines with an html field, optionally compressed. Compares the first 300 with"
+                    + " trafilatura, which must be installed.")
+    private @Nullable Path pageFile;
+
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            description = "Time limit of the whole benchmark. The minimum rounds run even if they exceed it."
+                    + " Default: ${DEFAULT-VALUE}.")
+    private int minutes = 25;
 
     @Option(
             names = "--start-up",
@@ -70,8 +94,8 @@ final class ReleaseCommand extends BaseCommand {
     public Integer call() throws IOException, InterruptedException {
         if (launchers != null) {
             check(
-                    checkout == null && articleFile == null && out == null,
-                    "--start-up takes no CHECKOUT, --articles or --out");
+                    checkout == null && articleFile == null && pageFile == null && out == null,
+                    "--start-up takes no CHECKOUT, --articles, --pages or --out");
             printStartUp(launchers);
         } else if (checkout != null && articleFile != null) {
             compare(checkout, articleFile);
@@ -87,51 +111,81 @@ final class ReleaseCommand extends BaseCommand {
         terminal().flush();
     }
 
-    private void compare(Path other, Path articles) throws IOException {
-        check(Files.isExecutable(other.resolve("parasift")), other + ": no parasift launcher in this folder");
-        check(Files.isRegularFile(articles), "--articles " + articles + ": no such file");
-        Profile profile = quick ? Profile.QUICK : Profile.FULL;
-        String label = version(other.toAbsolutePath());
-        RunInfo info = RunInfo.here(
+    private void compare(Path otherFolder, Path articles) throws IOException, InterruptedException {
+        long began = System.nanoTime();
+        Reports reports = Reports.in(out, !quick);
+        checkArguments(otherFolder, articles, reports.folder());
+        Profile profile = quick ? Profile.QUICK : Profile.FULL.withForks(JMH_FORKS);
+        StoppingRule rule = quick ? StoppingRule.QUICK : StoppingRule.within(Duration.ofMinutes(minutes));
+        RunInfo start = RunInfo.here(
                 "clean",
                 Reports.root(),
                 "JMH: " + String.join(" ", Profile.JVM_ARGS) + "; programs: their launchers' defaults",
-                profile.text() + "; programs run in " + profile.forks() + " interleaved rounds",
-                articles.getFileName() + ", decompressed; JMH uses its first 2,000 articles");
-        Report programs = new CleanRun(Reports.root().toAbsolutePath(), other.toAbsolutePath(), label)
-                .run(info, articles, profile.forks(), this::say);
-        Report library =
-                profile.measure(new Catalog().includes(List.of("clean")), info, libraryVariants(other, articles));
+                "cleaning in alternating order after a discarded warm-up, " + rule.text() + "; " + profile.text(),
+                "");
+        Checkout current = new Checkout(Reports.root(), "Parasift");
+        Checkout other = Checkout.labelledByVersion(otherFolder);
 
-        List<Measurement> all = new ArrayList<>();
-        all.add(renamed(library.measurements().get(0), "parasift", "Parasift", true));
-        all.add(renamed(library.measurements().get(1), "other", label, false));
-        all.addAll(programs.measurements());
-        ObjectNode raw = JsonNodeFactory.instance.objectNode();
-        raw.set("jmh", library.raw());
-        raw.set("programs", programs.raw());
-        String stem = "release-jdk" + Runtime.version().feature();
-        Reports.in(out, !quick).write(stem, new Report(info, all, raw), terminal());
-    }
+        try (VersionComparison run = new VersionComparison(current, other, this::say)) {
+            List<String> inputs = new ArrayList<>();
+            inputs.add(run.addArticles(articles, quick ? QUICK_ARTICLES : ARTICLES));
+            if (pageFile != null) {
+                inputs.add(run.addPages(pageFile, quick ? QUICK_PAGES : PAGES));
+            }
+            inputs.add("JMH uses the first 2,000 articles");
+            inputs.add(other.label() + " is commit " + RunInfo.readCommit(other.folder()));
+            RunInfo info = start.withInput(String.join("; ", inputs));
 
-    /** Returns a name such as {@code version 0.3.0}. */
-    private static String version(Path checkout) throws IOException {
-        Path printed = Files.createTempFile("parasift-bench", ".txt");
-        try {
-            ProcessRun.of(List.of(checkout.resolve("parasift").toString(), "--version"), printed);
-            return Files.readString(printed).replaceFirst("(?s)\\D*(\\S+).*", "version $1");
-        } finally {
-            Files.delete(printed);
+            // JMH runs first, so that the programs can use the rest of the time.
+            Report library = profile.measure(
+                    new Catalog().includes(List.of("clean")), info, libraryVariants(current, other, articles));
+            Report programs =
+                    run.measure(info, quick ? 1 : START_UP_ROUNDS, rule, () -> (System.nanoTime() - began) / 1e9);
+            reports.write("release-jdk" + Runtime.version().feature(), merged(library, programs, other), terminal());
         }
     }
 
+    private void checkArguments(Path other, Path articles, Path reports) throws IOException {
+        check(Files.isExecutable(other.resolve("parasift")), other + ": no parasift launcher in this folder");
+        check(Files.isRegularFile(articles), "--articles " + articles + ": no such file");
+        check(pageFile == null || Files.isRegularFile(pageFile), "--pages " + pageFile + ": no such file");
+        check(minutes >= 0, "--minutes " + minutes + ": expected at least 0");
+        check(
+                !Files.isRegularFile(reports) && Files.isWritable(Files.createDirectories(reports)),
+                "--out " + reports + ": not a writable folder");
+    }
+
     /** Returns the system properties of the forks for this version and for the other. */
-    private static List<Map<String, String>> libraryVariants(Path other, Path articles) {
-        return List.of(Reports.root(), other).stream()
+    private static List<Map<String, String>> libraryVariants(Checkout current, Checkout other, Path articles) {
+        return Stream.of(current, other)
                 .map(checkout -> Map.of(
                         "bench.articles", articles.toString(),
-                        "bench.jar", checkout.resolve(CleanRun.JAR).toString()))
+                        "bench.system", checkout.label(), // keeps the forks apart if a checkout is compared with itself
+                        "bench.jar", checkout.jar().toString()))
                 .toList();
+    }
+
+    private static Report merged(Report library, Report programs, Checkout other) {
+        List<Measurement> all = new ArrayList<>();
+        all.add(renamed(library.measurements().get(0), "parasift", "Parasift", true));
+        all.add(renamed(library.measurements().get(1), "other", other.label(), false));
+        all.addAll(programs.measurements());
+        ObjectNode raw = JsonNodeFactory.instance.objectNode();
+        raw.set("jmh", withoutFolders(library.raw()));
+        raw.set("programs", programs.raw());
+        return new Report(programs.run(), all, programs.pairs(), raw);
+    }
+
+    /** Shortens the paths in JMH's results to file names, because reports are published. */
+    private static JsonNode withoutFolders(JsonNode results) {
+        JsonNode copy = results.deepCopy();
+        for (JsonNode result : copy) {
+            ArrayNode arguments = result.withArrayProperty("jvmArgs");
+            for (int i = 0; i < arguments.size(); i++) {
+                arguments.set(i, arguments.get(i).asText().replaceFirst("^(-Dbench\\.\\w+=).*/", "$1"));
+            }
+        }
+        return copy;
     }
 
     private static Measurement renamed(Measurement m, String name, String label, boolean ours) {

@@ -85,6 +85,7 @@ class StartUpTest {
                 "release old",
                 "release --articles a.jsonl",
                 "release old --start-up",
+                "release --start-up --pages x",
                 "release --start-up --out x"
             })
     void anIncompleteOrMixedCommandIsWrongUsage(String command) {

@@ -35,6 +35,11 @@ final class ProcessTimer {
         Workload(String group, String question, long bytes, String items, long count) {
             this(group, question, "MB/s", bytes / 1e6, items, count);
         }
+
+        /** Returns a size such as {@code 1,500 articles} or {@code 1 article}. */
+        String size() {
+            return String.format(Locale.ROOT, "%,d %s", count, count == 1 ? items.replaceFirst("s$", "") : items);
+        }
     }
 
     /** Computes further columns of the report after a run, given the file with its standard output. */
@@ -63,31 +68,40 @@ final class ProcessTimer {
 
     /** Runs each task once per round, and returns its median and range. */
     List<Measurement> measure(Workload workload, List<Task> tasks, int rounds) throws IOException {
-        String what = workload.group.substring(workload.group.lastIndexOf(' ') + 1);
         List<Timing> timings = tasks.stream()
                 .map(task -> new Timing(task, new ArrayList<>(), new TreeMap<>()))
                 .toList();
         for (int round = 1; round <= rounds; round++) {
             for (Timing timing : timings) {
-                Task task = timing.task;
-                progress.accept(task.name + ": " + what + ", " + round + " of " + rounds);
-                ProcessRun run = ProcessRun.of(task.command, printed);
-                timing.runs.add(run);
-                timing.columns.putAll(task.columns.of(printed));
-                raw.addObject()
-                        .put("system", task.name)
-                        .put("what", what)
-                        .put("seconds", run.seconds())
-                        .put("cpuSeconds", run.cpuSeconds())
-                        .put("peakBytes", run.peakBytes());
+                timing.runs.add(run(workload, timing.task, round + " of " + rounds));
+                timing.columns.putAll(timing.task.columns.of(printed));
             }
         }
         return timings.stream().map(timing -> measurement(workload, timing)).toList();
     }
 
+    /** Runs a task once and adds it to the raw results. {@code round} ends the progress message. */
+    ProcessRun run(Workload workload, Task task, String round) throws IOException {
+        String what = workload.group.substring(workload.group.lastIndexOf(' ') + 1);
+        progress.accept(task.name + ": " + what + ", " + round);
+        ProcessRun run = ProcessRun.of(task.command, printed);
+        raw.addObject()
+                .put("system", task.name)
+                .put("what", what)
+                .put("seconds", run.seconds())
+                .put("cpuSeconds", run.cpuSeconds())
+                .put("peakBytes", run.peakBytes());
+        return run;
+    }
+
     /** Returns every run so far. */
     ArrayNode raw() {
         return raw;
+    }
+
+    /** Returns the median and range of a task's runs. */
+    static Measurement measurement(Workload workload, Task task, List<ProcessRun> runs) {
+        return measurement(workload, new Timing(task, runs, new TreeMap<>()));
     }
 
     private static Measurement measurement(Workload workload, Timing timing) {

@@ -32,6 +32,17 @@ public final class Programs {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
+    /** Runs a program and returns its standard output without surrounding whitespace. */
+    static String output(String... command) throws IOException {
+        Path printed = Files.createTempFile("parasift-bench", ".txt");
+        try {
+            ProcessRun.of(List.of(command), printed);
+            return Files.readString(printed).strip();
+        } finally {
+            Files.delete(printed);
+        }
+    }
+
     /** Deletes a folder recursively. */
     public static void delete(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {

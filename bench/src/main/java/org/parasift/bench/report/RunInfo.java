@@ -77,6 +77,12 @@ public record RunInfo(
                 readVersions());
     }
 
+    /** Returns a copy with another description of the input. */
+    public RunInfo withInput(String description) {
+        return new RunInfo(
+                title, date, commit, cpu, cores, memory, os, load, jdk, flags, method, description, versions);
+    }
+
     private static Map<String, String> readVersions() throws IOException {
         Properties properties = new Properties();
         properties.load(new StringReader(Resources.text(RunInfo.class, "/org/parasift/bench/versions.properties")));
@@ -95,7 +101,8 @@ public record RunInfo(
         }
     }
 
-    private static String readCommit(Path root) {
+    /** Returns the commit of a checkout, in the form of {@link #commit}. */
+    public static String readCommit(Path root) {
         String head = git(root, "rev-parse", "--short=10", "HEAD");
         boolean dirty =
                 !git(root, "status", "--porcelain", "--untracked-files=no").isEmpty();

@@ -12,7 +12,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import org.parasift.train.report.internal.BarChart;
 
-/** Lays out a speed {@link Report} with one section for each benchmark. The first section gives the finding. */
+/** Lays out a speed {@link Report} with one section for each benchmark. Paired comparisons come first and give the finding; without them, the first section does. */
 public final class SpeedPage {
     private static final Map<String, String> TITLES = Map.of(
             "Tokenizers", "Tokenizer speed",
@@ -29,13 +29,16 @@ public final class SpeedPage {
 
     public static ReportPage of(Report report) {
         Map<String, List<List<Measurement>>> byQuestion = new LinkedHashMap<>();
-        report.groups().values().forEach(group -> byQuestion
+        List<PairedResult> pairs = report.pairs();
+        Map<String, List<Measurement>> groups = report.groups();
+        pairs.forEach(pair -> groups.remove(pair.group()));
+        groups.values().forEach(group -> byQuestion
                 .computeIfAbsent(benchmark(group.get(0)) + group.get(0).question(), first -> new ArrayList<>())
                 .add(group));
         List<List<List<Measurement>>> sections = new ArrayList<>(byQuestion.values());
         sections.sort(Comparator.comparingInt(
                 section -> rank(report.run(), section.get(0).get(0))));
-        List<Table> tables = new ArrayList<>();
+        List<Table> tables = new ArrayList<>(PairedTables.tables(pairs));
         for (List<List<Measurement>> section : sections) {
             Measurement first = section.get(0).get(0);
             String name = section.size() == 1 ? first.group() : benchmark(first);
@@ -45,6 +48,10 @@ public final class SpeedPage {
                 + " Speedup is how many times as fast Parasift is. Compare speeds only within one table.";
         List<List<Measurement>> lead = sections.isEmpty() ? List.of() : sections.get(0);
         String finding = lead.isEmpty() ? "" : finding(lead);
+        if (!pairs.isEmpty()) {
+            finding = PairedTables.finding(pairs);
+            text = PairedTables.TEXT + " The tables without a time ratio show throughput. " + text;
+        }
         return new ReportPage(title(report.run(), lead), text, conditions(report.run()), tables, finding, "");
     }
 

@@ -1,0 +1,58 @@
+package org.parasift.bench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.bench.report.PairedResult.Usage;
+
+class PairedTablesTest {
+    private final Report plain = Samples.report(400, 100, 50);
+    private final Report report = new Report(
+            plain.run(),
+            plain.measurements(),
+            List.of(
+                    result("from the shell", "version 1", new Ratio(0.5, 0.48, 0.52)),
+                    result("from the shell", "version 1", new Ratio(0.9, 0.7, 1.16)),
+                    result("from Python", "version 1", new Ratio(0.6, 0.58, 0.62)),
+                    result("on web pages", "version 1", new Ratio(0.7, 0.68, 0.72)),
+                    result("on web pages", "trafilatura", new Ratio(1.2, 1.15, 1.25))),
+            plain.raw());
+
+    @Test
+    void intervalIsStudentsOnTheLogarithms() {
+        // The logarithms are -ln 2 and ±0.1 around it. With two degrees of freedom, t is 4.303.
+        double[] ours = {Math.exp(-0.1), 2, 3 * Math.exp(0.1)};
+        assertThat(Ratio.ofPairs(ours, new double[] {2, 4, 6}).text()).isEqualTo("0.50 (0.39–0.64)");
+    }
+
+    @Test
+    void findingSummarizesEachSettingAndCountsWideIntervals() {
+        assertThat(SpeedPage.of(report).finding())
+                .isEqualTo("Including start-up, Parasift takes 0.50× to 0.90× the time of version 1 from the shell,"
+                        + " 0.60× from Python and 1.20× the time of trafilatura on web pages; 1 of 5 intervals is"
+                        + " wider than ±10%.");
+    }
+
+    @Test
+    void rowShowsSecondsMemoryAndRounds() {
+        assertThat(SpeedPage.of(report).markdown())
+                .contains("| 200 articles | version 1 | 1.00 | 2.00 | 0.90 (0.70–1.16) | 135 | – | 7 | no |");
+    }
+
+    @Test
+    void pairsSurviveARoundTrip(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("report.json");
+        report.write(file);
+        assertThat(Report.read(file)).isEqualTo(report);
+        plain.write(file);
+        assertThat(file).content().doesNotContain("pairs");
+    }
+
+    private static PairedResult result(String setting, String baseline, Ratio time) {
+        return new PairedResult(
+                "Job", setting, "200 articles", baseline, new Usage(1, 135_000_000), new Usage(2, 0), time, 7);
+    }
+}
