@@ -180,16 +180,16 @@ public final class ContextColumns {
         into[at++] = meanLogOdds;
         into[at++] = shareLogOdds;
         into[at++] = size;
-        for (int distance = 3; distance > 0; distance--) {
-            into[at++] = p < distance ? OUTSIDE : (float) odds[p - distance];
-        }
-        for (int distance = 1; distance <= 3; distance++) {
-            into[at++] = p + distance >= size ? OUTSIDE : (float) odds[p + distance];
-        }
-        for (int distance = 1; distance <= 2; distance++) {
-            into[at++] = p < distance ? 0 : chars[p - distance];
-            into[at++] = p + distance >= size ? 0 : chars[p + distance];
-        }
+        into[at++] = oddsOf(p - 3);
+        into[at++] = oddsOf(p - 2);
+        into[at++] = oddsOf(p - 1);
+        into[at++] = oddsOf(p + 1);
+        into[at++] = oddsOf(p + 2);
+        into[at++] = oddsOf(p + 3);
+        into[at++] = charsOf(p - 1);
+        into[at++] = charsOf(p + 1);
+        into[at++] = charsOf(p - 2);
+        into[at++] = charsOf(p + 2);
         into[at++] = spam(p - 2, p + 3);
         into[at++] = spam(p - 5, p + 6);
         into[at++] = spam(p - 12, p + 13);
@@ -202,16 +202,8 @@ public final class ContextColumns {
         into[at++] = prose(p - 3, p);
         into[at++] = prose(p + 1, p + 9);
         into[at++] = prose(p - 8, p);
-        int before = 1;
-        while (before < FAR && prose(p - before, p) == 0) {
-            before++;
-        }
-        int after = 1;
-        while (after < FAR && prose(p + 1, p + 1 + after) == 0) {
-            after++;
-        }
-        into[at++] = before;
-        into[at++] = after;
+        into[at++] = distanceToProse(p, -1);
+        into[at++] = distanceToProse(p, 1);
         into[at++] = (float) proseShare;
         into[at++] = inStory[p];
         into[at++] = p == 0 ? 0 : inStory[p - 1];
@@ -220,6 +212,23 @@ public final class ContextColumns {
         into[at++] = sameShape[p];
         into[at++] = p == 0 ? 0 : sameShape[p - 1];
         into[at] = p + 1 == size ? 0 : sameShape[p + 1];
+    }
+
+    private float oddsOf(int p) {
+        return p < 0 || p >= size ? OUTSIDE : (float) odds[p];
+    }
+
+    private float charsOf(int p) {
+        return p < 0 || p >= size ? 0 : chars[p];
+    }
+
+    /** Returns the distance to the nearest story prose in a direction, -1 or 1, up to {@link #FAR}. */
+    private int distanceToProse(int p, int direction) {
+        int distance = 1;
+        while (distance < FAR && prose(p + direction * distance, p + direction * distance + 1) == 0) {
+            distance++;
+        }
+        return distance;
     }
 
     /** Returns the mean spam probability in a range, clipped to the text. */

@@ -41,30 +41,40 @@ public final class UnitReader {
         passages = FillerText.without(passages, lines.text(), found.unscored());
         passages = IntroducedLists.withoutLinkedItems(passages, structure, visible, found.unscored());
 
-        long length = 0;
-        for (Passage passage : passages) {
-            length += passage.text().length();
-        }
+        long length = length(passages);
         UnitList units = new UnitList(visible);
         for (int index = 0; index < passages.size(); index++) {
             Passage passage = withDoubleMarks(passages.get(index));
-            PassageCuts cuts = new PassageCuts(passage, lines.text(), markdown, structure);
             Piece whole = Piece.whole(index, passage.text().length());
-            List<Piece> pieces = divides && isDivisible(passage, visible)
-                    ? divider.divide(passage.text(), whole, length, cuts::allows)
-                    : List.of(whole);
-            if (pieces.size() == 1) {
-                units.add(passage, whole);
+            if (divides && isDivisible(passage, visible)) {
+                addDivided(passage, whole, length, new PassageCuts(passage, lines.text(), markdown, structure), units);
             } else {
-                units.add(
-                        passage,
-                        pieces,
-                        cuts.ranges(pieces),
-                        i -> divider.isDoubtfulGap(passage.text(), pieces.get(i - 1), pieces.get(i)));
+                units.add(passage, whole);
             }
         }
         UnitLayout layout = units.build(lines, found.unscored());
         return lines == source ? layout : inLinesOf(source, lines, layout);
+    }
+
+    private static long length(List<Passage> passages) {
+        long length = 0;
+        for (Passage passage : passages) {
+            length += passage.text().length();
+        }
+        return length;
+    }
+
+    private void addDivided(Passage passage, Piece whole, long articleLength, PassageCuts cuts, UnitList units) {
+        List<Piece> pieces = divider.divide(passage.text(), whole, articleLength, cuts::allows);
+        if (pieces.size() == 1) {
+            units.add(passage, whole);
+        } else {
+            units.add(
+                    passage,
+                    pieces,
+                    cuts.ranges(pieces),
+                    i -> divider.isDoubtfulGap(passage.text(), pieces.get(i - 1), pieces.get(i)));
+        }
     }
 
     /** Returns an article with line breaks for its literal ones, and between the pieces of its merged lines. */

@@ -4,12 +4,19 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.parasift.features.hash.DistinctKeys;
+import org.parasift.features.hash.FeatureKeys;
 import org.parasift.features.text.Chars;
 
 /** Measures, in any language, how many of its long words a unit shares with the story, and whether it is a copy. */
 final class SharedWords {
     /** Words are compared by this many letters, and shorter ones are ignored. */
     private static final int STEM = 6;
+
+    /** These stand for the story unit of a stem that is in none, or in more than one. */
+    private static final int NONE = -1;
+
+    private static final int SEVERAL = -2;
 
     /** Sums over the units before each index: their long words, and those that also occur in other story units. */
     private final int[] words;
@@ -18,46 +25,66 @@ final class SharedWords {
     private final int[] copiesBefore;
     private final List<String> texts;
     private final Map<String, Integer> copies = new HashMap<>();
+    private final DistinctKeys distinct = new DistinctKeys();
 
     SharedWords(List<String> texts, double[] spam) {
         this.texts = texts;
         words = new int[texts.size() + 1];
         shared = new int[texts.size() + 1];
         copiesBefore = new int[texts.size()];
-        long[][] stems = new long[texts.size()][];
-        // The first story unit with each stem, or -1 if there are several.
-        Map<Long, Integer> storyUnits = new HashMap<>();
-        for (int unit = 0; unit < stems.length; unit++) {
+        for (int unit = 0; unit < texts.size(); unit++) {
             copiesBefore[unit] = copies.merge(texts.get(unit), 1, Integer::sum) - 1;
-            stems[unit] = stems(texts.get(unit));
-            for (int i = 0; spam[unit] < 0.5 && i < stems[unit].length; i++) {
-                storyUnits.merge(stems[unit][i], unit, (first, other) -> first.equals(other) ? first : -1);
+        }
+        int[][] stems = numberStems(texts);
+        int[] storyUnits = new int[distinct.size()];
+        Arrays.fill(storyUnits, NONE);
+        for (int unit = 0; unit < stems.length; unit++) {
+            if (spam[unit] < 0.5) {
+                addStoryUnit(unit, stems[unit], storyUnits);
             }
         }
         for (int unit = 0; unit < stems.length; unit++) {
             words[unit + 1] = words[unit] + stems[unit].length;
-            shared[unit + 1] = shared[unit];
-            for (long stem : stems[unit]) {
-                shared[unit + 1] += storyUnits.getOrDefault(stem, unit) == unit ? 0 : 1;
-            }
+            shared[unit + 1] = shared[unit] + countShared(unit, stems[unit], storyUnits);
         }
     }
 
-    private static long[] stems(String text) {
-        long[] stems = new long[text.length() / STEM];
+    private int[][] numberStems(List<String> units) {
+        distinct.clear(Integer.MAX_VALUE);
+        int[][] stems = new int[units.size()][];
+        Arrays.setAll(stems, unit -> stems(units.get(unit)));
+        return stems;
+    }
+
+    /** Returns the number of the stem of each long word. */
+    private int[] stems(String text) {
+        int[] stems = new int[text.length() / STEM];
         int count = 0;
         int letters = 0;
         long hash = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
+        for (char c : text.toCharArray()) {
             letters = Chars.isLetter(c) ? letters + 1 : 0;
             // Setting this bit folds the case of Latin letters.
             hash = letters == 0 ? 0 : hash * 31 + (c | 0x20);
             if (letters == STEM) {
-                stems[count++] = hash;
+                stems[count++] = distinct.number(FeatureKeys.mix(0, hash));
             }
         }
         return Arrays.copyOf(stems, count);
+    }
+
+    private static void addStoryUnit(int unit, int[] stems, int[] storyUnits) {
+        for (int stem : stems) {
+            storyUnits[stem] = storyUnits[stem] == NONE || storyUnits[stem] == unit ? unit : SEVERAL;
+        }
+    }
+
+    private static int countShared(int unit, int[] stems, int[] storyUnits) {
+        int count = 0;
+        for (int stem : stems) {
+            count += storyUnits[stem] == NONE || storyUnits[stem] == unit ? 0 : 1;
+        }
+        return count;
     }
 
     /** Returns the fraction of the long words in a range of units that are shared, or -1 if there are none. */

@@ -25,10 +25,7 @@ public final class ParagraphCuts {
     public static List<Span> spans(Article article, IntPredicate dropped) {
         List<Paragraph> paragraphs = article.paragraphs();
         List<Span> spans = new ArrayList<>();
-        int lastKept = -1;
-        for (int i = 0; i < paragraphs.size(); i++) {
-            lastKept = dropped.test(i) ? lastKept : i;
-        }
+        int lastKept = lastKept(paragraphs.size(), dropped);
         boolean keptBefore = false;
         boolean blankKept = false;
         for (int i = 0; i < paragraphs.size(); i++) {
@@ -41,21 +38,40 @@ public final class ParagraphCuts {
             }
             // A line goes from its beginning to the beginning of the next, blank lines excepted if they are to stay.
             boolean blankStays = blankFollows && keptBefore && !blankKept && i < lastKept;
-            int start = i == 0 ? 0 : lineStart(article.text(), paragraphs.get(i).start());
-            if (i == lastKept + 1 && i > 0) {
-                start = lineEnd(article.text(), paragraphs.get(i - 1).end());
-            }
-            int end = lineEnd(article.text(), paragraphs.get(i).end());
-            if (!blankStays) {
-                end = i + 1 < paragraphs.size()
-                        ? lineStart(article.text(), paragraphs.get(i + 1).start())
-                        : article.text().length();
-            }
             blankKept |= blankStays;
-            spans.add(new Span(paragraphs.get(i), start, end));
+            spans.add(span(article, i, i == lastKept + 1, blankStays));
         }
         keepLineEndsApart(article.text(), spans);
         return spans;
+    }
+
+    private static int lastKept(int paragraphs, IntPredicate dropped) {
+        int last = paragraphs - 1;
+        while (last >= 0 && dropped.test(last)) {
+            last--;
+        }
+        return last;
+    }
+
+    /** Returns the span of one paragraph. The first after the last kept one also takes the blank lines before it. */
+    private static Span span(Article article, int index, boolean followsLastKept, boolean blankStays) {
+        String text = article.text();
+        List<Paragraph> paragraphs = article.paragraphs();
+        Paragraph own = paragraphs.get(index);
+        int start = 0;
+        if (index > 0) {
+            start = followsLastKept ? lineEnd(text, paragraphs.get(index - 1).end()) : lineStart(text, own.start());
+        }
+        if (blankStays) {
+            return new Span(own, start, lineEnd(text, own.end()));
+        }
+        boolean isLast = index + 1 == paragraphs.size();
+        return new Span(
+                own,
+                start,
+                isLast
+                        ? text.length()
+                        : lineStart(text, paragraphs.get(index + 1).start()));
     }
 
     /**
