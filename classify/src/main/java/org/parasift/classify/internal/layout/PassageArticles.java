@@ -14,22 +14,21 @@ final class PassageArticles {
         if (isUnchanged(source, texts)) {
             return source;
         }
-        StringBuilder all = new StringBuilder();
+        int start = 0;
         List<Paragraph> paragraphs = new ArrayList<>(texts.size());
         int block = 0;
         for (int p = 0; p < texts.size(); p++) {
             if (p > 0) {
-                all.append('\n');
                 block += passages.get(p).firstLine().block()
                                 > passages.get(p - 1).firstLine().block()
                         ? 1
                         : 0;
             }
-            paragraphs.add(new Paragraph(
-                    p, block, all.length(), all.length() + texts.get(p).length()));
-            all.append(texts.get(p));
+            int end = start + texts.get(p).length();
+            paragraphs.add(new Paragraph(p, block, start, end));
+            start = end + 1;
         }
-        return new Article(source.id(), all.toString(), paragraphs);
+        return new Article(source.id(), String.join("\n", texts), paragraphs);
     }
 
     private static boolean isUnchanged(Article source, List<String> texts) {

@@ -25,8 +25,18 @@ final class Quotations {
     static MappedText withDoubleMarks(MappedText paragraph) {
         MappedText result = hasOtherMarks(paragraph.text()) ? replaceOtherMarks(paragraph) : paragraph;
         String text = result.text();
-        String replaced = text.indexOf('\'') < 0 && text.indexOf('‘') < 0 ? text : replaceSingleMarks(text);
+        String replaced = hasOpening(text, '\'') || hasOpening(text, '‘') ? replaceSingleMarks(text) : text;
         return replaced == text ? result : result.with(replaced);
+    }
+
+    /** Most single marks are apostrophes. */
+    private static boolean hasOpening(String text, char mark) {
+        for (int at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) {
+            if (isOpening(text, at)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean hasOtherMarks(String text) {
@@ -155,6 +165,15 @@ final class Quotations {
 
     /** Replaces curly double marks with straight ones, once their direction is no longer needed. */
     static String straightened(String text) {
-        return text.replace('“', '"').replace('”', '"');
+        if (text.indexOf('“') < 0 && text.indexOf('”') < 0) {
+            return text;
+        }
+        char[] chars = text.toCharArray();
+        for (int at = 0; at < chars.length; at++) {
+            if (chars[at] == '“' || chars[at] == '”') {
+                chars[at] = '"';
+            }
+        }
+        return new String(chars);
     }
 }

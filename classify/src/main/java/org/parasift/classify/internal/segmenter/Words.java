@@ -21,15 +21,26 @@ public final class Words {
     /** A Markdown link is at most this long. */
     private static final int LONGEST_LINK = 600;
 
+    private static final int INITIAL_CHARS = 1024;
+
     private static final long HASH_MULTIPLIER = 0x100000001B3L;
 
+    /** The shape of a word of small letters. */
+    private static final long PLAIN_SHAPE = shapeOf('a', 'a');
+
     private String text = "";
+
+    /** A copy of the open range, from {@link #offset}, with a space after it. It is faster to read than the text. */
+    private char[] chars = new char[INITIAL_CHARS];
+
+    private int offset;
     private int size;
     private int[] starts = new int[64];
     private int[] ends = new int[64];
     private long[] hashes = new long[64];
     private long[] shapes = new long[64];
     private int[] sentenceStarts = new int[64];
+    private boolean[] sentenceEnds = new boolean[64];
     private boolean[] insideLinks = new boolean[64];
 
     /** Whether the next straight quote closes a quotation. */
@@ -47,11 +58,12 @@ public final class Words {
         quoted = false;
         hasLineBreak = false;
         Arrays.fill(sentenceGaps, 0);
+        copy(from, to);
         int sentenceStart = 0;
         int linkEnd = from;
         int at = from;
         while (at < to) {
-            char first = text.charAt(at);
+            char first = chars[at - from];
             if (Chars.isSpace(first)) {
                 hasLineBreak |= first == '\n' || first == '\r';
                 at++;
@@ -69,8 +81,18 @@ public final class Words {
             }
             at = readWord(at, to);
             ends[size++] = at;
-            sentenceStart = endsSentence(size - 1) ? size : sentenceStart;
+            sentenceStart = sentenceEnds[size - 1] ? size : sentenceStart;
+            at += chars[at - from] == ' ' ? 1 : 0;
         }
+    }
+
+    private void copy(int from, int to) {
+        if (chars.length <= to - from) {
+            chars = new char[Math.max(2 * chars.length, to - from + 1)];
+        }
+        text.getChars(from, to, chars, 0);
+        chars[to - from] = ' ';
+        offset = from;
     }
 
     /** Drops the reference to the text. */
@@ -86,6 +108,7 @@ public final class Words {
             hashes = Arrays.copyOf(hashes, 2 * size);
             shapes = Arrays.copyOf(shapes, 2 * size);
             sentenceStarts = Arrays.copyOf(sentenceStarts, 2 * size);
+            sentenceEnds = Arrays.copyOf(sentenceEnds, 2 * size);
             insideLinks = Arrays.copyOf(insideLinks, 2 * size);
         }
     }
@@ -112,19 +135,35 @@ public final class Words {
         return at;
     }
 
-    /**
-     * Hashes a word and its shape, and returns its end. The shape consists of the first two and the last three runs of
-     * capitals, small letters, digits or one other character: {@code "Monday,"} has {@code "A} and {@code a,"}.
-     */
+    /** Describes a word and returns its end. Most words have only small ASCII letters. */
     private int readWord(int from, int to) {
+        char[] buffer = chars;
         long hash = 0;
-        long firstRuns = 0;
-        long lastRuns = 0;
-        char run = 0;
+        int at = from - offset;
+        char c = buffer[at];
+        while (c >= 'a' && c <= 'z') {
+            hash = hash * HASH_MULTIPLIER + c;
+            c = buffer[++at];
+        }
+        if (c != ' ') {
+            return readRest(from, at + offset, to, hash);
+        }
+        hashes[size] = hash;
+        shapes[size] = PLAIN_SHAPE;
+        sentenceEnds[size] = false;
+        return at + offset;
+    }
+
+    /** Continues a word after its first small letters, if it has any, and returns its end. */
+    private int readRest(int from, int next, int to, long hashSoFar) {
+        long hash = hashSoFar;
+        char run = next > from ? 'a' : 0;
+        long firstRuns = run;
+        long lastRuns = run;
         boolean isAddress = false;
-        int at = from;
+        int at = next;
         for (; at < to; at++) {
-            char c = text.charAt(at);
+            char c = chars[at - offset];
             char type = c >= 'a' && c <= 'z' ? 'a' : typeOf(c);
             // Most characters continue a run of small letters, and need no further test.
             if (type != 'a' || run != 'a') {
@@ -143,8 +182,17 @@ public final class Words {
             hash = hash * HASH_MULTIPLIER + (type == 'a' || type == 'A' ? c : type);
         }
         hashes[size] = hash;
-        shapes[size] = FeatureKeys.mix(FeatureKeys.mix(0, firstRuns), lastRuns & 0xFFFF_FFFF_FFFFL);
+        shapes[size] = shapeOf(firstRuns, lastRuns);
+        sentenceEnds[size] = endsSentence(text, from, at);
         return at;
+    }
+
+    /**
+     * Hashes a word's shape. That consists of the first two and the last three runs of capitals, small letters, digits or
+     * one other character: {@code "Monday,"} has {@code "A} and {@code a,"}.
+     */
+    private static long shapeOf(long firstRuns, long lastRuns) {
+        return FeatureKeys.mix(FeatureKeys.mix(0, firstRuns), lastRuns & 0xFFFF_FFFF_FFFFL);
     }
 
     /** Maps all characters of a class to one of them. Curly quotes become straight ones. */
@@ -250,12 +298,13 @@ public final class Words {
 
     /** Returns whether a word ends with sentence punctuation, in any script. Abbreviations do too. */
     public boolean endsSentence(int word) {
-        return endsSentence(text, starts[word], ends[word]);
+        return sentenceEnds[word];
     }
 
     /** The same for a range of any text, which must not be empty. */
     static boolean endsSentence(String text, int from, int to) {
-        return !Chars.isLetter(text.charAt(to - 1)) && endsWith(TERMINATORS, text, from, to);
+        char last = text.charAt(to - 1);
+        return last == '.' || (last != ',' && !Chars.isLetter(last) && endsWith(TERMINATORS, text, from, to));
     }
 
     /** Returns whether a word starts with a small letter. */
