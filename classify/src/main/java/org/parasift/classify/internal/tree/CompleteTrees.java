@@ -127,8 +127,7 @@ final class CompleteTrees {
 
     /** Packs a value and its column into a key that preserves order within the column. 0 and -0 are equal. */
     private static long key(float number, int column) {
-        int bits = Float.floatToRawIntBits(number + 0.0f);
-        return (long) (bits ^ (bits >> 31 & Integer.MAX_VALUE)) << COLUMN_BITS | column;
+        return (long) SplitConditions.order(number) << COLUMN_BITS | column;
     }
 
     /** Sums the leaf values of a range of trees for one row. */

@@ -14,10 +14,11 @@ final class SplitConditions {
     private final int[] firstCondition;
     /** The largest power of two not above each column's number of thresholds, or 0 if it has none. */
     private final int[] halves;
-    /** The start of each column's thresholds, which are ascending and padded with NaN to {@code 2 * half - 1}. */
+    /** The start of each column's thresholds, which are ascending and padded with the greatest int to {@code 2 * half - 1}. */
     private final int[] firstThreshold;
 
-    private final float[] thresholds;
+    /** Each threshold's {@linkplain #order order} minus 1, so that a value reaches it if its own order is greater. */
+    private final int[] thresholds;
 
     SplitConditions(TreeNodes source) {
         float[][] byColumn = thresholdsByColumn(source);
@@ -32,11 +33,19 @@ final class SplitConditions {
             firstThreshold[c] = size;
             size += Math.max(0, 2 * halves[c] - 1);
         }
-        this.thresholds = new float[size];
-        Arrays.fill(thresholds, Float.NaN);
+        this.thresholds = new int[size];
+        Arrays.fill(thresholds, Integer.MAX_VALUE);
         for (int c = 0; c < byColumn.length; c++) {
-            System.arraycopy(byColumn[c], 0, thresholds, firstThreshold[c], byColumn[c].length);
+            for (int i = 0; i < byColumn[c].length; i++) {
+                thresholds[firstThreshold[c] + i] = order(byColumn[c][i]) - 1;
+            }
         }
+    }
+
+    /** Maps floats to ints in the same order. 0 and -0 are equal. */
+    static int order(float number) {
+        int bits = Float.floatToRawIntBits(number + 0.0f);
+        return bits ^ (bits >> 31 & Integer.MAX_VALUE);
     }
 
     /** Returns the distinct thresholds of each column, in ascending order. */
@@ -86,7 +95,7 @@ final class SplitConditions {
         int c = source.column(split);
         int from = firstThreshold[c];
         int to = from + firstCondition[c + 1] - firstCondition[c] - 1;
-        return firstCondition[c] + Arrays.binarySearch(thresholds, from, to, threshold(source, split)) - from;
+        return firstCondition[c] + Arrays.binarySearch(thresholds, from, to, order(source.threshold(split)) - 1) - from;
     }
 
     /**
@@ -110,7 +119,7 @@ final class SplitConditions {
                     float b = rows[Math.min(row + 1, last)][c];
                     float d = rows[Math.min(row + 2, last)][c];
                     float e = rows[Math.min(row + 3, last)][c];
-                    rank(c, a, b, d, e, 1L << row, answers);
+                    rank(c, order(a), order(b), order(d), order(e), 1L << row, answers);
                     missing |= Float.isNaN(a + b + d + e);
                 }
                 long below = 0;
@@ -123,19 +132,22 @@ final class SplitConditions {
         return !missing;
     }
 
-    /** Marks the first threshold above each of four values. Interleaving hides the latency of binary search. */
-    private void rank(int c, float a, float b, float d, float e, long bit, long[] answers) {
-        float[] sorted = thresholds;
+    /**
+     * Marks the first threshold above each of four values. Interleaving hides the latency of binary search. The steps use
+     * masks, because only the optimizing compiler would remove their unpredictable branches.
+     */
+    private void rank(int c, long a, long b, long d, long e, long bit, long[] answers) {
+        int[] sorted = thresholds;
         int before = firstThreshold[c] - 1;
         int atA = before;
         int atB = before;
         int atD = before;
         int atE = before;
         for (int half = halves[c]; half > 0; half >>= 1) {
-            atA = sorted[atA + half] <= a ? atA + half : atA;
-            atB = sorted[atB + half] <= b ? atB + half : atB;
-            atD = sorted[atD + half] <= d ? atD + half : atD;
-            atE = sorted[atE + half] <= e ? atE + half : atE;
+            atA += half & (int) ((sorted[atA + half] - a) >> 63);
+            atB += half & (int) ((sorted[atB + half] - b) >> 63);
+            atD += half & (int) ((sorted[atD + half] - d) >> 63);
+            atE += half & (int) ((sorted[atE + half] - e) >> 63);
         }
         int condition = firstCondition[c] - before;
         answers[condition + atA] |= bit;
