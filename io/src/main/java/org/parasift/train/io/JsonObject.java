@@ -1,12 +1,10 @@
 package org.parasift.train.io;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.json.JsonStrings;
 
 /**
  * A JSON object and the position of its text. Other members are never reformatted, so numbers keep every digit.
@@ -32,8 +30,6 @@ public record JsonObject(
         List<Integer> breaks) {
     /** A shorter text may be a title too. */
     private static final int LONG_TEXT = 500;
-
-    private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
 
     /** Copies the line breaks. */
     public JsonObject {
@@ -66,29 +62,19 @@ public record JsonObject(
 
     /** Returns the object on one line, with an added field whose value is JSON, and with the new text if given. */
     public String with(Optional<String> newText, String field, String value) {
+        int brace = line.lastIndexOf('}');
         // An empty text keeps its original form, which may be null.
-        String object = newText.filter(other -> !(other.isEmpty() && text.isEmpty()))
-                .map(other -> line.substring(0, start) + quote(other) + line.substring(end))
-                .orElse(line);
-        int brace = object.lastIndexOf('}');
-        return object.substring(0, brace) + ", " + quote(field) + ": " + value + object.substring(brace);
+        String changed = newText.filter(other -> !(other.isEmpty() && text.isEmpty()))
+                .map(JsonObject::quote)
+                .orElse(null);
+        String added = ", " + quote(field) + ": " + value + line.substring(brace);
+        return changed == null
+                ? line.substring(0, brace) + added
+                : line.substring(0, start) + changed + line.substring(end, brace) + added;
     }
 
     /** Quotes a text as a JSON string, escaping unpaired surrogates. */
     public static String quote(String text) {
-        String json = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
-        for (int i = 0; i < json.length(); i++) {
-            if (Character.isSurrogate(json.charAt(i))) {
-                return escapeUnpaired(json);
-            }
-        }
-        return json;
-    }
-
-    private static String escapeUnpaired(String json) {
-        return HALF_PAIR
-                .matcher(json)
-                .replaceAll(half -> String.format(
-                        Locale.ROOT, "\\\\u%04X", (int) half.group().charAt(0)));
+        return JsonStrings.quote(text);
     }
 }
