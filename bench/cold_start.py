@@ -6,27 +6,35 @@ Usage: python bench/cold_start.py articles|pages|trafilatura FILE.jsonl
 
 import itertools
 import json
+import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
-Records = Iterator[dict[str, Any]]
+Records = Iterable[dict[str, Any]]
+
+# A script reads a smaller file into a list, and streams a larger one.
+LARGEST_LIST = 100_000_000
+
+
+def column(records: Records, name: str) -> Iterable[Any]:
+    values = (record.get(name) for record in records)
+    return list(values) if isinstance(records, list) else values
 
 
 def articles(records: Records) -> Iterator[str]:
     import parasift
 
-    for_texts, for_titles = itertools.tee(records)
-    texts, titles = (record["text"] for record in for_texts), (record.get("title") for record in for_titles)
-    return (result.text for result in parasift.clean_many(texts, titles=titles))
+    for_texts, for_titles = (records, records) if isinstance(records, list) else itertools.tee(records)
+    results = parasift.clean_many(column(for_texts, "text"), titles=column(for_titles, "title"))
+    return (result.text for result in results)
 
 
 def pages(records: Records) -> Iterator[str]:
     import parasift
 
     # trafilatura has no topic filter either.
-    results = parasift.clean_many((record["html"] for record in records), html=True, any_topic=True)
-    return (result.text for result in results)
+    return (result.text for result in parasift.clean_many(column(records, "html"), html=True, any_topic=True))
 
 
 def pages_with_trafilatura(records: Records) -> Iterator[str]:
@@ -38,5 +46,6 @@ def pages_with_trafilatura(records: Records) -> Iterator[str]:
 if __name__ == "__main__":
     clean = {"articles": articles, "pages": pages, "trafilatura": pages_with_trafilatura}[sys.argv[1]]
     with open(sys.argv[2], "rb") as file:
-        for text in clean(map(json.loads, file)):
+        stream = map(json.loads, file)
+        for text in clean(list(stream) if os.path.getsize(sys.argv[2]) <= LARGEST_LIST else stream):
             print(json.dumps({"text": text}))

@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -17,8 +18,9 @@ COMMANDS = re.findall(r'case "([\w-]+)" -> new ', VERBS)
 VARIABLES = ("PARASIFT_JAVA_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 
 # The intended differences.
-# Only the shell launcher detects short runs. It also keeps a class archive, but not for the fake Java below.
-SHELL_ONLY = {"-XX:TieredStopAtLevel=1"}
+# The batch file does not detect short runs. It also keeps no class archive, and nor do the others for the fake Java.
+QUICK = "-XX:TieredStopAtLevel=1"
+SHORT_RUN = {QUICK, "-XX:MaxNewSize=32m", "-Xlog:gc+ergo=off"}
 # These protect the Python client's pipes and files, on any JVM.
 PYTHON_ONLY = {
     "-XX:+IgnoreUnrecognizedVMOptions",
@@ -73,21 +75,99 @@ def test_the_same_user_options_replace_the_default_collector(
     assert ("-XX:+UseSerialGC" in shell_options("train")) == keeps_default
 
 
+@pytest.mark.parametrize(
+    ("arguments", "is_short"),
+    [
+        (["small.jsonl"], True),
+        (["a name with spaces.txt", "--any-topic"], True),
+        (["link.jsonl"], True),
+        (["small.jsonl", "-o", "large.jsonl"], True),
+        (["small.jsonl", "-m", "large.jsonl"], True),
+        (["few"], True),
+        (["small.jsonl.gz"], True),
+        (["large.jsonl"], False),
+        (["small.jsonl", "few"], False),
+        (["medium.JSONL.GZ"], False),
+        (["archives"], False),
+        (["."], False),
+        (["pipe"], False),
+        (["small.jsonl", "@arguments.txt"], False),
+        (["missing.jsonl"], False),
+        (["empty"], False),
+        ([], False),
+    ],
+)
+def test_the_size_of_the_input_selects_the_compiler(arguments, is_short, tmp_path, monkeypatch) -> None:
+    monkeypatch.chdir(tmp_path)
+    megabytes = {
+        "small.jsonl": 31,
+        "a name with spaces.txt": 1,
+        "large.jsonl": 32,
+        "small.jsonl.gz": 7,
+        "medium.JSONL.GZ": 8,
+        "few/a.txt": 1,
+        "few/inner/b.txt": 1,
+        "archives/a.zst": 4,
+        "archives/b.parquet": 4,
+    }
+    for name, size in megabytes.items():
+        Path(name).parent.mkdir(parents=True, exist_ok=True)
+        with open(name, "wb") as file:
+            file.truncate(size << 20)
+    Path("empty").mkdir()
+    Path("link.jsonl").symlink_to("small.jsonl")
+    os.mkfifo("pipe")
+    expected = shell_options("clean", arguments)
+    assert (QUICK in expected) == is_short
+    assert python_options("clean", arguments) - PYTHON_ONLY == expected
+
+
+def test_standard_input_is_small_only_if_it_is_a_small_file(tmp_path) -> None:
+    file = tmp_path / "in.txt"
+    file.write_text("A short article.")
+    in_python = [sys.executable, "-c", "from parasift import _java; print(*_java.command(['clean', '-']))"]
+    for command in (shell_command("clean", ["-"]), in_python):
+        with file.open() as redirected:
+            assert QUICK in subprocess.check_output(command, stdin=redirected, text=True)
+        assert QUICK not in subprocess.check_output(command, input="A short article.", text=True)
+
+
+@pytest.mark.parametrize("variable", VARIABLES)
+@pytest.mark.parametrize(
+    ("option", "arguments", "omitted"),
+    [
+        ("-XX:TieredStopAtLevel=4", [__file__], QUICK),
+        ("-XX:-TieredCompilation", [__file__], QUICK),
+        ("-XX:MaxNewSize=1g", [__file__], "-XX:MaxNewSize=32m"),
+        ("-XX:MaxInlineLevel=9", ["/dev/null"], "-XX:MaxInlineLevel=6"),
+    ],
+)
+def test_the_users_options_win(variable, option, arguments, omitted, monkeypatch) -> None:
+    assert omitted in shell_options("clean", arguments)
+    monkeypatch.setenv(variable, option)
+    expected = shell_options("clean", arguments)
+    assert omitted not in expected
+    assert python_options("clean", arguments) - PYTHON_ONLY == expected
+
+
 def assert_same_options(command: str) -> None:
-    expected = shell_options(command) - SHELL_ONLY
+    expected = shell_options(command)
     assert python_options(command) - PYTHON_ONLY == expected
-    assert windows_options(command) == expected - LINUX_ONLY
+    assert windows_options(command) == expected - LINUX_ONLY - (SHORT_RUN if QUICK in expected else set())
 
 
-def shell_options(command: str) -> set[str]:
-    script = '. "$0" && find_java Java && start parasift.jar root seeds "$1" -'
-    start = PROJECT / "dist/src/main/lib/start.sh"
-    return jvm_options(subprocess.check_output(["sh", "-c", script, start, command], text=True).splitlines())
+def shell_command(command: str, arguments: list[str]) -> list[str]:
+    script = '. "$0" && find_java Java && start parasift.jar root seeds "$@"'
+    return ["sh", "-c", script, str(PROJECT / "dist/src/main/lib/start.sh"), command, *arguments]
 
 
-def python_options(command: str) -> set[str]:
+def shell_options(command: str, arguments=("/dev/null",)) -> set[str]:
+    return jvm_options(subprocess.check_output(shell_command(command, arguments), input="", text=True).splitlines())
+
+
+def python_options(command: str, arguments=("/dev/null",)) -> set[str]:
     # The client sends Java's log to standard error.
-    return jvm_options([word.replace("=off:stderr", "=off") for word in _java.command([command, "-"])])
+    return jvm_options([word.replace("=off:stderr", "=off") for word in _java.command([command, *arguments])])
 
 
 def windows_options(command: str) -> set[str]:

@@ -1,5 +1,6 @@
 """Sends any number of texts to a process, a batch at a time."""
 
+import operator
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeVar
@@ -48,11 +49,25 @@ def rows(texts: Iterable[object], **columns: Iterable[object] | None) -> Iterato
     return zipped
 
 
-def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes]) -> Iterator[Answer]:
-    """Encodes each row as a request and yields its answer. The caller's iterator never runs during an exchange."""
+def count(texts: Iterable[object]) -> int:
+    """Returns the number of texts if it is known without reading them, and otherwise 0."""
+    try:
+        return operator.length_hint(texts)
+    except NotImplementedError:  # some lazy collections have a __len__ that refuses
+        return 0
+
+
+def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes], total: int) -> Iterator[Answer]:
+    """Encodes each row as a request and yields its answer. The caller's iterator never runs during an exchange.
+
+    The total is the number of rows, or 0 if it is unknown.
+    """
     position = 0
     while batch := _next_batch(rows, encode):
-        lines = iter(exchange(process, [request for _, request in batch if isinstance(request, bytes)]))
+        requests = [request for _, request in batch if isinstance(request, bytes)]
+        if position == 0:
+            process.expect(_total_size(len(batch), sum(map(len, requests)), total))
+        lines = iter(exchange(process, requests))
         for text, request in batch:
             yield Answer(position, text, next(lines) if isinstance(request, bytes) else request)
             position += 1
@@ -66,6 +81,17 @@ def exchange(process: Process, requests: Sequence[bytes]) -> list[bytes]:
     for index, line in zip(retries, process.exchange(list(retries.values())), strict=True):
         lines[index] = line
     return lines
+
+
+def _total_size(texts: int, size: int, total: int) -> int | None:
+    """Estimates the size of all requests from the first batch. A batch that is not full is the only one."""
+    if not _is_full(texts, size):
+        return size
+    return size * total // texts if total else None
+
+
+def _is_full(texts: int, size: int) -> bool:
+    return texts == _MAX_BATCH_TEXTS or size >= _MAX_BATCH_BYTES
 
 
 def _extend(rows: Iterator[Row], values: Iterator[object], name: str) -> Iterator[Row]:
@@ -89,6 +115,6 @@ def _next_batch(rows: Iterator[Row], encode: Callable[..., bytes]) -> list[tuple
             batch.append((row[0], request))
         except RecordError as error:
             batch.append((row[0], error))
-        if len(batch) == _MAX_BATCH_TEXTS or size >= _MAX_BATCH_BYTES:
+        if _is_full(len(batch), size):
             break
     return batch

@@ -31,7 +31,9 @@ class _Fitted:
     process: Process
 
     def results(self, texts: Iterable[object]) -> Iterator[dict[str, Any]]:
-        answers = _batches.answers(self.process, zip(texts), lambda text: _records.line(_records.fields(text)))
+        answers = _batches.answers(
+            self.process, zip(texts), lambda text: _records.line(_records.fields(text)), _batches.count(texts)
+        )
         return (answer.read_in_batch(lambda _, line: _records.parse(line)[1], "text") for answer in answers)
 
     def predicted_indices(self, texts: Iterable[object]) -> list[list[int]]:

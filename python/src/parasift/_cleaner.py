@@ -83,7 +83,7 @@ class Cleaner:
         if errors not in ("raise", "keep"):
             raise ValueError(f"errors is {errors!r} (expected 'raise' or 'keep')")
         rows = _batches.rows(texts, titles=titles, sites=sites)
-        answers = self._answers(rows, Request(html, details=spans))
+        answers = self._answers(rows, Request(html, details=spans), _batches.count(texts))
         if errors == "keep":
             return (self._cleaned_or_kept(answer) for answer in answers)
         return (answer.read_in_batch(self._cleaned) for answer in answers)
@@ -102,7 +102,7 @@ class Cleaner:
         A missing text has no paragraphs.
         """
         rows = _batches.rows(texts, titles=titles, sites=sites)
-        answers = self._answers(rows, Request(html, classify=True))
+        answers = self._answers(rows, Request(html, classify=True), _batches.count(texts))
         return (answer.read_in_batch(_records.paragraphs) for answer in answers)
 
     def clean_column(
@@ -152,10 +152,10 @@ class Cleaner:
         self._end_batch(batch)
         return answer
 
-    def _answers(self, rows: Iterator[_batches.Row], request: Request) -> Iterator[_batches.Answer]:
+    def _answers(self, rows: Iterator[_batches.Row], request: Request, total: int) -> Iterator[_batches.Answer]:
         """Yields the answer to each row, and then warns if the templates did not fit the sites of the rows."""
         batch = uuid.uuid4().hex if self._has_templates else ""
-        yield from _batches.answers(self._process, rows, dataclasses.replace(request, batch=batch).encode)
+        yield from _batches.answers(self._process, rows, dataclasses.replace(request, batch=batch).encode, total)
         if batch:
             self._end_batch(batch)
 

@@ -1,12 +1,12 @@
 """Starts the jar, and describes its failures."""
 
 import os
-import re
 import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+from . import _class_cache, _tuning
 from ._errors import JavaNotFoundError, ParasiftError, ProcessError
 from ._runtime import INSTALL_JAVA, find_java
 
@@ -21,34 +21,28 @@ _COMMON_OPTIONS = (
     "-Xlog:all=warning:stderr",
     "-XX:+DisplayVMOutputToStderr",
 )
-# As in the launcher: less inlining halves the time spent in the JIT compiler, and training allocates large arrays.
-_CLASSIFYING_COMMANDS = ("classify", "clean", "explain", "predict", "templates")
-_CLASSIFYING_OPTIONS = ("-XX:FreqInlineSize=60", "-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=1000")
-_TRAINING_OPTIONS = (
-    "-XX:MaxNewSize=64m",
-    "-XX:MinHeapFreeRatio=10",
-    "-XX:PretenureSizeThreshold=1m",
-    "-Xlog:gc+ergo=off:stderr",
-)
-_LARGE_PAGES_MODE = Path("/sys/kernel/mm/transparent_hugepage/enabled")
-# An option that selects a garbage collector, or a file that may contain one. Those ending in SystemGC only tune it.
-_COLLECTOR_CHOICE = re.compile(r"-XX:(\+Use\w+(?<!System)GC\b|\+AggressiveHeap|VMOptionsFile=|Flags=)|(^|\s)@")
 
 
-def command(arguments: Sequence[str], properties: Sequence[str] = ()) -> list[str]:
-    """Returns the command line that runs the program with these arguments and system properties."""
+def command(arguments: Sequence[str], properties: Sequence[str] = (), *, small: bool | None = None) -> list[str]:
+    """Returns the command line that runs the program with these arguments and system properties.
+
+    ``small`` tells whether the input is small. By default, that depends on the files that the arguments name.
+    """
+    java = find_java()
     name = arguments[0] if arguments else ""
-    user_options = f"{os.getenv('JAVA_OPTS', '')} {os.getenv('PARASIFT_JAVA_OPTS', '')}".split()
-    options = [*_COMMON_OPTIONS, *properties]
-    if name in _CLASSIFYING_COMMANDS:
-        options += _CLASSIFYING_OPTIONS
-    if not _selects_collector(user_options):  # Java refuses to start with two
-        options.append("-XX:+UseSerialGC")
-        if name == "train":
-            options += _TRAINING_OPTIONS
-            if _large_pages_need_request():
-                options.append("-XX:+UseTransparentHugePages")
-    return [find_java(), *options, *user_options, "-jar", str(_JAR), *arguments]
+    tuning = _tuning.options(name, _tuning.has_small_input(arguments) if small is None else small)
+    cache = _class_cache.options(java, _JAR) if _tuning.allows_class_cache() else []
+    return [
+        java,
+        *_COMMON_OPTIONS,
+        *properties,
+        *tuning,
+        *cache,
+        *_tuning.user_options(),
+        "-jar",
+        str(_JAR),
+        *arguments,
+    ]
 
 
 def start(command: Sequence[str], **options: Any) -> "subprocess.Popen[bytes]":
@@ -92,16 +86,3 @@ def failure(exit_code: int | None, log: str) -> ParasiftError:
     else:
         cause = f"exited with code {exit_code}"
     return ProcessError(f"the Java process {cause}" + (f":\n{log}" if log else ""))
-
-
-def _selects_collector(user_options: Sequence[str]) -> bool:
-    implicit = (os.getenv(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
-    return _COLLECTOR_CHOICE.search(" ".join([*user_options, *implicit])) is not None
-
-
-def _large_pages_need_request() -> bool:
-    """Tests whether Linux provides large pages only on request. They speed up random access to the weights."""
-    try:
-        return "[madvise]" in _LARGE_PAGES_MODE.read_text(encoding="ascii")
-    except OSError:
-        return False

@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import cast
 
-from . import _java
+from . import _java, _tuning
 from ._errors import ParasiftError, ProcessError
 
 _MAX_LOG_BYTES = 4000
@@ -26,6 +26,9 @@ class Process:
     """A Java process that starts on first use and restarts after a failure or a fork.
 
     No request is pending between two exchanges, so threads and generators can share it.
+
+    If the first input is known to be small, Java uses only its quick compiler. Should more input follow, the process
+    is replaced by one that also has the optimizing compiler.
 
     Args:
         arguments: The command and its options.
@@ -46,9 +49,17 @@ class Process:
         self._lock = threading.Lock()
         self._calling_thread: int | None = None
         self._last_use = 0.0
+        self._sent_bytes = 0
+        self._is_small = False
         self._jvm: _Jvm | None = None
         with _fork_lock:
             _processes.add(self)
+
+    def expect(self, size: int | None) -> None:
+        """Announces the approximate size of the next requests in bytes, or None for a stream of unknown length."""
+        # A process with templates counts the matching sites of each batch, so it cannot be replaced.
+        has_templates = self._templates or any(word.startswith("--templates=") for word in self._arguments)
+        self._is_small = size is not None and self._sent_bytes + size < _tuning.SMALL_INPUT and not has_templates
 
     def exchange(self, requests: Sequence[bytes]) -> list[bytes]:
         """Sends lines and returns one answer for each."""
@@ -58,6 +69,8 @@ class Process:
             try:
                 self._calling_thread = threading.get_ident()
                 self._last_use = time.monotonic()
+                self._sent_bytes += sum(map(len, requests))
+                self._is_small &= self._sent_bytes < _tuning.SMALL_INPUT
                 return self._running_jvm().exchange(requests)
             except BaseException:
                 # After a KeyboardInterrupt, unread answers would go to the next caller.
@@ -92,15 +105,19 @@ class Process:
         return shared, (self._arguments, self._file_times, self._templates)
 
     def _running_jvm(self) -> "_Jvm":
-        if self._jvm is not None and self._jvm.killed:
+        if self._jvm is not None and (self._jvm.killed or self._has_outgrown(self._jvm)):
             self._stop()
         if self._jvm is None:
             if self._model:
                 self._close_least_recent_models()
             files = {"model": self._model, "templates": self._templates}
             with _fork_lock:
-                self._jvm = _Jvm(self._arguments, {option: content for option, content in files.items() if content})
+                self._jvm = _Jvm(self._arguments, {name: data for name, data in files.items() if data}, self._is_small)
         return self._jvm
+
+    def _has_outgrown(self, jvm: "_Jvm") -> bool:
+        """Tests whether a JVM is too slow for the input, and a new one would read the same files."""
+        return jvm.is_quick and not self._is_small and jvm.file_states == _file_states(self._arguments)
 
     @staticmethod
     def _close_least_recent_models() -> None:
@@ -134,14 +151,26 @@ def shared(arguments: tuple[str, ...], file_times: tuple[float, ...], templates:
 _recent = functools.lru_cache(maxsize=3)(Process)
 
 
+def _file_states(arguments: Sequence[str]) -> dict[str, tuple[int, int]]:
+    """Returns the size and modification time of each file that an option names."""
+    states = {}
+    for path in filter(os.path.isabs, (argument.partition("=")[2] for argument in arguments)):
+        with contextlib.suppress(OSError, ValueError):
+            file = os.stat(path)
+            states[path] = (file.st_size, file.st_mtime_ns)
+    return states
+
+
 class _Jvm:
-    def __init__(self, arguments: Sequence[str], files: Mapping[str, bytes]) -> None:
+    def __init__(self, arguments: Sequence[str], files: Mapping[str, bytes], small: bool) -> None:
         self.killed = False
+        self.is_quick = _tuning.QUICK_COMPILER in _tuning.options(arguments[0], small)
+        self.file_states = _file_states(arguments)
         # These files are deleted at the first answer, because pool workers exit without cleaning up.
         self._startup_files = contextlib.ExitStack()
         with contextlib.ExitStack() as resources:
             resources.enter_context(self._startup_files)
-            command = _java.command(self._write_startup_files(arguments, files))
+            command = _java.command(self._write_startup_files(arguments, files), small=small)
             # Unlike a pipe, a file cannot fill up and block the process.
             self._log = resources.enter_context(tempfile.TemporaryFile(buffering=0))
             # In its own session, a warm process survives Ctrl-C at a prompt.

@@ -15,5 +15,5 @@ set "HEAP="
 if defined COLLECTOR if "%~1"=="train" set "HEAP=-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off"
 rem Shortens compilation; see lib/start.sh.
 set "COMPILER="
-for %%C in (classify clean explain predict templates) do if "%~1"=="%%C" set "COMPILER=-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000"
+for %%C in (classify clean explain predict templates) do if "%~1"=="%%C" set "COMPILER=-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:-UseProfiledLoopPredicate -XX:Tier4BackEdgeThreshold=1000000"
 "%JAVA%" %COMPILER% %COLLECTOR% %HEAP% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*

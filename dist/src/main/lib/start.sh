@@ -1,5 +1,6 @@
 # Functions that start the program. The launchers of the checkout and of the distribution both source this file.
-# bin/parasift.cmd and the Python package repeat its JVM options; python/tests/test_launchers.py compares the three.
+# The Python package repeats its JVM options, and bin/parasift.cmd those for large input;
+# python/tests/test_launchers.py compares the three.
 #
 #   JAVA_HOME           the Java installation (default: the java on the PATH)
 #   JAVA_OPTS           JVM options, such as -Xmx8g or -XX:+UseG1GC
@@ -10,6 +11,8 @@ case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
     *[Uu][Tt][Ff]8* | *[Uu][Tt][Ff]-8*) ;;
     *) LC_ALL=C.UTF-8 && export LC_ALL ;;
 esac
+
+user_options="${JAVA_OPTS:-} ${PARASIFT_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
 
 fail() {
     printf 'parasift: %s\n' "$1" >&2
@@ -31,7 +34,7 @@ find_java() {
 java_options() {
     collector=${1:-}
     options="${JAVA_OPTS:-} ${PARASIFT_JAVA_OPTS:-}"
-    for word in $options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
+    for word in $user_options; do
         case $word in
             *-XX:+Use*SystemGC*) ;; # tuning flags, not collectors
             *-XX:+Use*GC | *-XX:+Use*GC[\"\'] | -XX:+AggressiveHeap) collector= ;;
@@ -43,28 +46,39 @@ java_options() {
     options="$collector -Dsun.misc.unsafe.memory.access=allow $options"
 }
 
-# shared_classes JAR: sets $classes to the class data sharing archive for this jar and JVM, if there is one. It halves the start-up
-# time. The first run creates it in the background, next to the jar or else in the user's cache; it is skipped if neither is
+# shared_classes JAR [aot]: sets $classes to the class data sharing archive for this jar and JVM, if there is one. It halves the
+# start-up time. With "aot", Java 25 and later get an AOT cache instead, which also holds linked classes and method profiles.
+# The first run creates the file in the background, next to the jar or else in the user's cache; it is skipped if neither is
 # writable. Java accepts an archive only for a jar with the same path, size and date, and a newly extracted jar may be older than
 # the one it replaces. The archive's name therefore includes a checksum of these and of $libraries, the rest of the class path.
 shared_classes() {
+    for word in $user_options; do
+        case $word in # Java refuses to start with conflicting options
+            *-Xshare* | *-XX:*Shared* | *-XX:*ArchiveClasses* | *-XX:*ClassList* | *-XX:*AOT*) return 0 ;;
+            @* | -XX:VMOptionsFile=* | -XX:Flags=*) return 0 ;;
+        esac
+    done
     home=$(readlink -f "$java" 2>/dev/null) && [ -r "${home%/bin/java}/release" ] || return 0
     version=
     while IFS='="' read -r name _ value _; do
         [ "$name" != JAVA_RUNTIME_VERSION ] || version=$value
     done <"${home%/bin/java}/release"
     case $version in '' | *[!A-Za-z0-9.+_-]*) return 0 ;; esac
+    case ${2:-}:${version%%[!0-9]*} in
+        aot:2[5-9] | aot:[3-9][0-9]) type=aot ;;
+        *) type=jsa ;;
+    esac
     sum=$({ LC_ALL=C TZ=UTC0 ls -Lln "$1" && printf %s "${libraries:-}"; } 2>/dev/null | cksum 2>/dev/null)
     sum=${sum%% *}
     [ -n "$sum" ] || return 0
     for folder in "${1%/*}" "${XDG_CACHE_HOME:-${HOME:-/nonexistent}/.cache}/parasift${1%/*}"; do
-        archive=$folder/${1##*/}-$sum-$version.jsa
+        archive=$folder/${1##*/}-$sum-$version.$type
         if [ -f "$archive" ] && ! [ "$1" -nt "$archive" ]; then
             classes=$archive
             return 0
         fi
         if mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ]; then
-            store_classes "$1" "$folder/${1##*/}" "$sum" "$version" </dev/null >/dev/null 2>&1 &
+            store_classes "$1" "$folder/${1##*/}" "$sum" "$version" "$type" </dev/null >/dev/null 2>&1 &
             return 0
         fi
     done
@@ -75,35 +89,102 @@ common_runs() {
     nice "$java" -XX:+UseSerialGC "$3" -cp "$1" org.parasift.cli.CommonRuns
 }
 
-# store_classes JAR STEM SUM VERSION: writes the classes that common_runs loads to STEM-SUM-VERSION.jsa, and deletes the archives
-# of earlier jars.
+# store_classes JAR STEM SUM VERSION TYPE: writes the classes that common_runs loads to STEM-SUM-VERSION.TYPE, and deletes the
+# archives of earlier jars.
 store_classes() {
-    archive=$2-$3-$4.jsa
+    archive=$2-$3-$4.$5
     [ -z "$(find "$archive.new" -prune -mmin +5)" ] || rm -rf "$archive.new" # left by a killed run
     mkdir "$archive.new" || return 0
-    for old in "$2"-*.jsa*; do
+    for old in "$2"-*.jsa* "$2"-*.aot*; do
         case $old in "$2-$3-"*) ;; *) rm -rf "$old" ;; esac
     done
     unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS JAVA_OPTS PARASIFT_JAVA_OPTS # later runs share the archive
-    common_runs "$1" "$archive.new" "-XX:ArchiveClassesAtExit=$archive.new/jsa"
-    [ ! -f "$archive.new/jsa" ] || mv -f "$archive.new/jsa" "$archive"
+    user_options=
+    option=-XX:ArchiveClassesAtExit
+    [ "$5" != aot ] || option=-XX:AOTCacheOutput
+    common_runs "$1" "$archive.new" "$option=$archive.new/$5"
+    [ ! -f "$archive.new/$5" ] || mv -f "$archive.new/$5" "$archive"
     rm -rf "$archive.new"
 }
 
-# is_short ARGS...: succeeds if the run is too short to benefit from the optimizing compiler, as for help or a small file.
-is_short() {
-    files=
-    case ${1:-} in
-        '' | -* | help | man | completion) return 0 ;;
-        classify | clean | explain | templates) ;;
-        *) return 1 ;;
-    esac
-    shift
-    for arg; do
-        [ "$arg" != - ] && [ ! -d "$arg" ] || return 1
-        [ ! -f "$arg" ] || { files=yes && [ -z "$(find "$arg" -size +400)" ]; } || return 1 # blocks of 512 bytes
+# has_small_input ARGS...: succeeds if the arguments name input, and it is under 32 MB. A compressed file counts four times, and
+# every file 2 KB more. A pipe counts as large.
+has_small_input() {
+    previous=
+    for arg; do # replaces the arguments by the files and folders among them
+        shift
+        case $previous:$arg in
+            *:@*) return 1 ;; # a file of further arguments
+            -o:* | --output:* | --out-dir:* | -m:* | --model:* | --removed:* | --report:*) path= ;;
+            *:-) path=/dev/stdin ;;
+            *:/*) path=$arg ;;
+            *) path=./$arg ;;
+        esac
+        previous=$arg
+        if [ -f "$path" ] || { [ -d "$path" ] && [ -n "$arg" ]; }; then
+            set -- "$@" "$path"
+        elif [ -e "$path" ] || [ "$path" = /dev/stdin ]; then
+            return 1
+        fi
     done
-    [ -n "$files" ]
+    [ $# -gt 0 ] || return 1
+    # Standard input is passed on, because /dev/stdin may be among the files. At 2 KB each, 16,384 files reach the limit.
+    {
+        find -H "$@" ! -type d | head -n 16384 | sed 's|^/dev/stdin$|/dev/fd/3|' | tr '\n' '\000' | xargs -0 ls -Llnd |
+            awk '{ total += 2048 + $5 * (tolower($0) ~ /\.(t?gz|bz2|xz|zst|br|zip|xlsx|parquet)$/ ? 4 : 1) }
+                 END { exit !(NR > 0 && total < 32 * 1024 * 1024) }'
+    } 3<&0 2>/dev/null
+}
+
+# tune OPTION...: appends to $tuning each option that the user has not set.
+tune() {
+    for option; do
+        name=${option#-XX:}
+        name=${name#[+-]}
+        case $user_options in *"${name%%=*}"*) ;; *) tuning="$tuning $option" ;; esac
+    done
+}
+
+# kind_of_run ARGS...: sets $run to short, long or train, or else to nothing.
+kind_of_run() {
+    run=
+    case ${1:-} in
+        '' | -* | help | man | completion) run=short ;;
+        classify | clean | explain | predict | templates)
+            shift
+            if has_small_input "$@"; then run=short; else run=long; fi
+            ;;
+        train) run=train ;;
+    esac
+}
+
+# tune_compiler: adds the compiler options for $run, unless the user has chosen a compiler.
+tune_compiler() {
+    case $user_options in *Tiered* | *CompilationMode* | *-Xint* | *-Xcomp*) return 0 ;; esac
+    case $run in
+        # The optimizing compiler and its profiling would take more time than they save.
+        short) tune -XX:TieredStopAtLevel=1 ;;
+        long)
+            # Less inlining halves the optimizing compiler's CPU time, which it takes from the classifying threads.
+            tune -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000
+            # Loops are short and vary by article, so code that is specialized for one is soon compiled again.
+            tune -XX:-UseProfiledLoopPredicate -XX:Tier4BackEdgeThreshold=1000000
+            ;;
+    esac
+}
+
+# tune_heap: adds the serial collector's options for $run. The JVM warns on standard output if a small heap cannot hold a young
+# generation of the given size.
+tune_heap() {
+    case $run in
+        short) tune -XX:MaxNewSize=32m -Xlog:gc+ergo=off ;;
+        # Training allocates large arrays. Put them straight into the old generation, and grow the heap only as needed.
+        train)
+            tune -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off
+            # Random access to the weights is up to 10% faster with large pages, which Linux may provide only on request.
+            ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || tune -XX:+UseTransparentHugePages
+            ;;
+    esac
 }
 
 # start JAR ROOT SEEDS ARGS...: executes the program. Models are written to ROOT/model; SEEDS holds the sample articles.
@@ -121,33 +202,23 @@ start() {
         columns=$(stty size <&2 2>/dev/null)
     fi
     columns=${columns#* }
-    compiler=
-    case ${1:-} in
-        # Less inlining halves the optimizing compiler's CPU time, which it takes from the classifying threads.
-        classify | clean | explain | predict | templates)
-            compiler='-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000'
-            ;;
-    esac
-    ! is_short "$@" || compiler=-XX:TieredStopAtLevel=1
-    heap=
-    case ${1:-} in
-        # Training allocates large arrays. Put them straight into the old generation, and grow the heap only as needed.
-        # The JVM warns on standard output if a small heap cannot hold a young generation of this size.
-        train)
-            heap='-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off'
-            # Random access to the weights is up to 10% faster with large pages, which Linux may provide only on request.
-            ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || heap="$heap -XX:+UseTransparentHugePages"
-            ;;
-    esac
+    java_options -XX:+UseSerialGC
+    tuning=
+    kind_of_run "$@"
+    tune_compiler
+    [ -z "$collector" ] || tune_heap # ZGC warns about large pages
     classes=
     case $jar in
         *:*) exec 9<"$jar" && jar=/dev/fd/9 ;; # Java treats a colon as a path separator
-        *) shared_classes "$jar" ;;
+        *) shared_classes "$jar" aot ;;
     esac
-    java_options -XX:+UseSerialGC
-    [ -n "$collector" ] || heap= # tuned for the serial collector; ZGC warns about large pages
     # shellcheck disable=SC2086 # options are words
-    exec "$java" $compiler $heap ${classes:+"-XX:SharedArchiveFile=$classes" -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off} \
-        -Dparasift.root="$root" -Dparasift.seeds="$seeds" -Dparasift.terminal="$terminal" -Dparasift.columns="$columns" \
+    set -- -Dparasift.root="$root" -Dparasift.seeds="$seeds" -Dparasift.terminal="$terminal" -Dparasift.columns="$columns" \
         $options -jar "$jar" "$@"
+    case $classes in
+        *.aot) set -- "-XX:AOTCache=$classes" '-Xlog:aot*=off,cds*=off' "$@" ;;
+        *.jsa) set -- "-XX:SharedArchiveFile=$classes" -Xshare:auto '-Xlog:cds*=off' "$@" ;;
+    esac
+    # shellcheck disable=SC2086
+    exec "$java" $tuning "$@"
 }

@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.json.JsonStrings;
 
 /**
- * Runs the most common commands on a sample text, without output. The launcher stores the classes that this loads in a class data
- * sharing archive, which speeds up later starts.
+ * Runs the most common commands on a sample text, without output. The launcher and {@link ClassCache} store the classes that this
+ * loads, which speeds up later starts.
  */
 final class CommonRuns {
     private static final String ARTICLE = """
@@ -25,6 +26,13 @@ final class CommonRuns {
     private static final String TABLE =
             "text,label\nThe talks go on in Geneva.,on-topic\nRead more here,spam\n".repeat(8);
 
+    private static final String PAGE = """
+            <html lang="en"><head><title>Talks go on</title><meta property="og:url" content="https://news.example/talks">
+            <script type="application/ld+json">{"@type": "NewsArticle", "datePublished": "2024-03-03"}</script></head>
+            <body><nav><a href="/">Home</a></nav><article><h1>Talks go on</h1><p>%s</p>
+            <ul><li>Kyiv &amp; Geneva</li></ul><table><tr><td>3 March</td></tr></table></article></body></html>
+            """.replace("%s", ARTICLE);
+
     private CommonRuns() {}
 
     /** Runs the commands and exits the JVM. */
@@ -32,6 +40,10 @@ final class CommonRuns {
         Path folder = Files.createTempDirectory("parasift");
         Path article = Files.writeString(folder.resolve("article.txt"), ARTICLE);
         Path table = Files.writeString(folder.resolve("table.csv"), TABLE);
+        Path page = Files.writeString(folder.resolve("page.html"), PAGE);
+        Path records = Files.writeString(
+                folder.resolve("records.jsonl"), record(ARTICLE).repeat(4) + record(PAGE));
+        Path compressed = folder.resolve("clean.jsonl.gz");
         Path model = folder.resolve("model.psm");
         for (List<Object> words : List.<List<Object>>of(
                 List.of("--help"),
@@ -42,6 +54,10 @@ final class CommonRuns {
                 List.of("classify", table),
                 List.of("clean", article),
                 List.of("clean", article, "-o", folder.resolve("clean.txt")),
+                List.of("clean", page),
+                List.of("clean", table, "-o", folder.resolve("clean.csv")),
+                List.of("clean", records, "-o", compressed, "--removed", folder.resolve("removed.jsonl")),
+                List.of("clean", compressed, "--to", "jsonl", "--request-field", "request"),
                 List.of("explain", article, "--paragraph", "1"))) {
             OutputStream nowhere = OutputStream.nullOutputStream();
             Console console = new Console(new RecordOutput(nowhere, "nothing"), nowhere, folder);
@@ -51,7 +67,12 @@ final class CommonRuns {
         Main.main(new String[] {"--version"});
     }
 
-    private static void delete(Path folder) throws IOException {
+    private static String record(String text) {
+        return "{\"title\": \"Talks\", \"request\": {}, \"text\": " + JsonStrings.quote(text) + "}\n";
+    }
+
+    /** Deletes a folder with its contents. */
+    static void delete(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -35,8 +35,8 @@ class LauncherTest {
             esac
             for arg; do
                 case $arg in
-                    -XX:ArchiveClassesAtExit=*) echo x >"${arg#*=}"; exit 0 ;;
-                    -XX:SharedArchiveFile=*) echo "${arg#*=}" >>"$0.log" ;;
+                    -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) echo x >"${arg#*=}"; exit 0 ;;
+                    -XX:SharedArchiveFile=* | -XX:AOTCache=*) echo "${arg#*=}" >>"$0.log" ;;
                 esac
             done
             echo "$*" >"$0.args"
@@ -178,16 +178,29 @@ class LauncherTest {
         assertThat(root.resolve("jdk/bin/java.log")).hasContent(third + "\n");
     }
 
+    @Test
+    void java25GetsAnAotCacheUnlessTheUserControlsClassSharing() throws Exception {
+        Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"25.0.3+9\"\n");
+        launch(Map.of(), "classify");
+        Path cache = storedClasses();
+        assertThat(cache.toString()).endsWith("-25.0.3+9.aot");
+        Path arguments = root.resolve("jdk/bin/java.args");
+        launch(Map.of(), "classify");
+        assertThat(arguments).content().contains("-XX:AOTCache=" + cache).doesNotContain("-Xshare");
+        for (String option : List.of("-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "-XX:AOTMode=off", "@options")) {
+            launch(Map.of("JDK_JAVA_OPTIONS", option), "classify");
+            assertThat(arguments).content().doesNotContain("AOTCache");
+        }
+    }
+
     /** The archive beside the jar that is not among the known ones. It is made in the background. */
     private Path storedClasses(Path... known) throws Exception {
         Set<Path> names = Stream.of(known).map(Path::getFileName).collect(Collectors.toSet());
         List<Path> found = List.of();
-        for (int i = 0;
-                i < 600 && (found.size() != 1 || !found.get(0).toString().endsWith(".jsa"));
-                i++) {
+        for (int i = 0; i < 600 && (found.size() != 1 || found.get(0).toString().endsWith(".new")); i++) {
             Thread.sleep(50);
             try (var files = Files.list(root.toRealPath().resolve("cli/target"))) {
-                found = files.filter(file -> file.toString().contains(".jsa") && !names.contains(file.getFileName()))
+                found = files.filter(file -> file.toString().contains(".jar-") && !names.contains(file.getFileName()))
                         .toList();
             }
         }

@@ -1,0 +1,119 @@
+"""The choice of compiler for a running process, and the cache of classes."""
+
+import os
+import shutil
+import time
+
+import pytest
+
+import parasift
+from parasift import _class_cache, _java, _tuning
+from parasift._records import Request
+from samples import PROJECT, SCRAPED
+
+ARTICLE = SCRAPED
+SIZE = len(Request().encode(ARTICLE, None, None))
+CACHE_OPTIONS = "-XX:SharedArchiveFile=", "-XX:AOTCache="
+
+
+@pytest.fixture(autouse=True)
+def started(monkeypatch):
+    """Lowers the limit to 400 articles, removes the user's options, and lists the commands that are started."""
+    monkeypatch.setattr(_tuning, "SMALL_INPUT", 400 * SIZE)
+    for variable in ("JAVA_OPTS", "PARASIFT_JAVA_OPTS"):
+        monkeypatch.delenv(variable, raising=False)
+    commands = []
+    start = _java.start
+    monkeypatch.setattr(
+        _java, "start", lambda command, **options: commands.append(command) or start(command, **options)
+    )
+    return commands
+
+
+def quick(commands):
+    return [_tuning.QUICK_COMPILER in command for command in commands]
+
+
+@pytest.mark.parametrize(
+    ("texts", "is_quick"),
+    [([ARTICLE] * 300, True), ([ARTICLE] * 500, False), ((ARTICLE for _ in range(300)), False)],
+    ids=["small list", "large list", "stream"],
+)
+def test_only_an_input_that_is_known_to_be_small_gets_the_quick_compiler(texts, is_quick, started):
+    with parasift.Cleaner() as cleaner:
+        list(cleaner.clean_many(texts))
+    assert quick(started) == [is_quick]
+
+
+def test_further_input_replaces_a_quick_process_once(started):
+    with parasift.Cleaner() as cleaner:
+        batches = [list(cleaner.clean_many([ARTICLE] * 150)) for _ in range(4)]
+    assert quick(started) == [True, False]
+    assert batches[3] == batches[0]
+
+
+def test_a_process_stays_if_its_files_have_changed(tmp_path, started):
+    model = shutil.copy(PROJECT / "classify/src/main/resources/org/parasift/classify/news.psm", tmp_path)
+    with parasift.Cleaner(model=model) as cleaner:
+        first = next(cleaner.clean_many([ARTICLE]))
+        os.unlink(model)
+        assert list(cleaner.clean_many([ARTICLE] * 500))[-1] == first
+    assert quick(started) == [True]
+
+
+def cache_in(folder):
+    """Waits for the background process, and returns the only file that it leaves."""
+    for _ in range(3000):
+        if not list(folder.glob("parasift/python/*.new")):
+            break
+        time.sleep(0.1)
+    (cache,) = folder.glob("parasift/python/*")
+    return cache
+
+
+def loads_cache(command):
+    return any(word.startswith(CACHE_OPTIONS) for word in command)
+
+
+def clean():
+    with parasift.Cleaner() as cleaner:
+        return cleaner.clean(ARTICLE)
+
+
+def test_the_first_use_creates_a_cache_and_damage_to_it_is_harmless(tmp_path, monkeypatch, started):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    expected = clean()
+    cache = cache_in(tmp_path)
+    assert clean() == expected
+    cache.chmod(0o600)
+    os.truncate(cache, cache.stat().st_size // 2)
+    assert clean() == expected
+    monkeypatch.setenv("PARASIFT_JAVA_OPTS", "-Xshare:off")
+    assert clean() == expected
+    assert [loads_cache(command) for command in started] == [False, True, True, False]
+
+
+def test_a_cache_folder_that_cannot_be_written_is_skipped(tmp_path, monkeypatch, started):
+    (tmp_path / "file").write_text("")
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "file"))
+    assert clean().removed > 0
+    assert not loads_cache(started[0])
+
+
+def test_a_changed_jar_gets_another_cache_and_old_ones_are_deleted(tmp_path, monkeypatch):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    folder = tmp_path / "parasift/python"
+    folder.mkdir(parents=True)
+    for age in range(1, 13):
+        (folder / f"{age}.jsa").write_text("x")
+        os.utime(folder / f"{age}.jsa", (0, 1e9 - age))
+    (folder / "killed.jsa.new").mkdir()
+    os.utime(folder / "killed.jsa.new", (0, 1e9))
+    _class_cache._prune(folder)
+    assert {file.stem for file in folder.iterdir()} == set("1234567")
+
+    jar, java = tmp_path / "parasift.jar", shutil.which("sh")
+    jar.write_text("one")
+    before = _class_cache._checksum(java, jar)
+    jar.write_text("another")
+    assert _class_cache._checksum(java, jar) != before
