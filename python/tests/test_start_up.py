@@ -85,12 +85,16 @@ def test_the_first_use_creates_a_cache_and_damage_to_it_is_harmless(tmp_path, mo
     expected = clean()
     cache = cache_in(tmp_path)
     assert clean() == expected
-    cache.chmod(0o600)
-    os.truncate(cache, cache.stat().st_size // 2)
-    assert clean() == expected
     monkeypatch.setenv("PARASIFT_JAVA_OPTS", "-Xshare:off")
     assert clean() == expected
-    assert [loads_cache(command) for command in started] == [False, True, True, False]
+    monkeypatch.delenv("PARASIFT_JAVA_OPTS")
+    cache.chmod(0o600)
+    recreated = []
+    monkeypatch.setattr(_class_cache, "_create", lambda *arguments: recreated.append(arguments))
+    os.truncate(cache, cache.stat().st_size // 2)
+    assert clean() == expected
+    assert [loads_cache(command) for command in started] == [False, True, False, False]
+    assert len(recreated) == 1
 
 
 def test_a_cache_folder_that_cannot_be_written_is_skipped(tmp_path, monkeypatch, started):

@@ -25,9 +25,10 @@ def options(java: str, jar: Path) -> list[str]:
         return []
     aot = version >= _FIRST_AOT_VERSION
     try:
-        cache = _folder() / f"{_checksum(java, jar):08x}.{'aot' if aot else 'jsa'}"
-        if not cache.exists():
-            _create(java, jar, cache, "-XX:AOTCacheOutput" if aot else "-XX:ArchiveClassesAtExit")
+        stem, suffix = _folder() / f"{_checksum(java, jar):08x}", ".aot" if aot else ".jsa"
+        cache = _find(stem, suffix)
+        if cache is None:
+            _create(java, jar, stem, suffix, "-XX:AOTCacheOutput" if aot else "-XX:ArchiveClassesAtExit")
             return []
         # An empty file records that this Java cannot create a cache. The separator would divide the path.
         if cache.stat().st_size == 0 or os.pathsep in os.path.splitdrive(cache)[1]:
@@ -51,13 +52,20 @@ def _checksum(java: str, jar: Path) -> int:
     return zlib.crc32(ascii([(file, file.stat().st_size, file.stat().st_mtime_ns) for file in files]).encode())
 
 
-def _create(java: str, jar: Path, cache: Path, option: str) -> None:
+def _find(stem: Path, suffix: str) -> Path | None:
+    """Returns the cache whose name ends with its size. A truncated file would crash Java."""
+    caches = stem.parent.glob(f"{stem.name}-*{suffix}")
+    return next((cache for cache in caches if cache.stem == f"{stem.name}-{cache.stat().st_size}"), None)
+
+
+def _create(java: str, jar: Path, stem: Path, suffix: str, option: str) -> None:
     """Starts a process that may outlive this one. Raises FileExistsError if another is at work."""
-    work = cache.with_name(f"{cache.name}.new")
-    cache.parent.mkdir(parents=True, exist_ok=True)
-    _prune(cache.parent)
+    work = stem.with_suffix(".new")
+    stem.parent.mkdir(parents=True, exist_ok=True)
+    _prune(stem.parent)
     work.mkdir()
-    command = [java, "-XX:+UseSerialGC", "-cp", str(jar), "org.parasift.cli.ClassCache", option, str(work), str(cache)]
+    program = ["-XX:+UseSerialGC", "-cp", str(jar), "org.parasift.cli.ClassCache"]
+    command = [java, *program, option, str(work), stem.name, suffix]
     environment = {name: value for name, value in os.environ.items() if name not in _OPTION_VARIABLES}
     if sys.platform == "win32":
         flags = subprocess.IDLE_PRIORITY_CLASS | subprocess.CREATE_NO_WINDOW
@@ -70,7 +78,7 @@ def _create(java: str, jar: Path, cache: Path, option: str) -> None:
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
         stderr=subprocess.DEVNULL,
-        cwd=cache.parent,
+        cwd=stem.parent,
         env=environment,
         start_new_session=True,
         creationflags=flags,

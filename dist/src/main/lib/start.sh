@@ -51,6 +51,7 @@ java_options() {
 # The first run creates the file in the background, next to the jar or else in the user's cache; it is skipped if neither is
 # writable. Java accepts an archive only for a jar with the same path, size and date, and a newly extracted jar may be older than
 # the one it replaces. The archive's name therefore includes a checksum of these and of $libraries, the rest of the class path.
+# It also includes the archive's own size, because a truncated file crashes Java.
 shared_classes() {
     for word in $user_options; do
         case $word in # Java refuses to start with conflicting options
@@ -72,11 +73,13 @@ shared_classes() {
     sum=${sum%% *}
     [ -n "$sum" ] || return 0
     for folder in "${1%/*}" "${XDG_CACHE_HOME:-${HOME:-/nonexistent}/.cache}/parasift${1%/*}"; do
-        archive=$folder/${1##*/}-$sum-$version.$type
-        if [ -f "$archive" ] && ! [ "$1" -nt "$archive" ]; then
-            classes=$archive
-            return 0
-        fi
+        for archive in "$folder/${1##*/}-$sum-"*"-$version.$type"; do
+            size=${archive#"$folder/${1##*/}-$sum-"}
+            if [ -n "$(find "$archive" -size "${size%%-*}c" 2>/dev/null)" ] && ! [ "$1" -nt "$archive" ]; then
+                classes=$archive
+                return 0
+            fi
+        done
         if mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ]; then
             store_classes "$1" "$folder/${1##*/}" "$sum" "$version" "$type" </dev/null >/dev/null 2>&1 &
             return 0
@@ -89,12 +92,13 @@ common_runs() {
     nice "$java" -XX:+UseSerialGC "$3" -cp "$1" org.parasift.cli.CommonRuns
 }
 
-# store_classes JAR STEM SUM VERSION TYPE: writes the classes that common_runs loads to STEM-SUM-VERSION.TYPE, and deletes the
-# archives of earlier jars.
+# store_classes JAR STEM SUM VERSION TYPE: writes the classes that common_runs loads to STEM-SUM-SIZE-VERSION.TYPE, and deletes
+# the archives that it replaces.
 store_classes() {
-    archive=$2-$3-$4.$5
-    [ -z "$(find "$archive.new" -prune -mmin +5)" ] || rm -rf "$archive.new" # left by a killed run
-    mkdir "$archive.new" || return 0
+    work=$2-$3-$4.$5.new
+    [ -z "$(find "$work" -prune -mmin +5)" ] || rm -rf "$work" # left by a killed run
+    mkdir "$work" || return 0
+    rm -f "$2-$3-"*"-$4.$5"
     for old in "$2"-*.jsa* "$2"-*.aot*; do
         case $old in "$2-$3-"*) ;; *) rm -rf "$old" ;; esac
     done
@@ -102,9 +106,9 @@ store_classes() {
     user_options=
     option=-XX:ArchiveClassesAtExit
     [ "$5" != aot ] || option=-XX:AOTCacheOutput
-    common_runs "$1" "$archive.new" "$option=$archive.new/$5"
-    [ ! -f "$archive.new/$5" ] || mv -f "$archive.new/$5" "$archive"
-    rm -rf "$archive.new"
+    common_runs "$1" "$work" "$option=$work/$5"
+    [ ! -f "$work/$5" ] || mv -f "$work/$5" "$2-$3-$(($(wc -c <"$work/$5")))-$4.$5"
+    rm -rf "$work"
 }
 
 # has_small_input ARGS...: succeeds if the arguments name input, and it is under 32 MB. A compressed file counts four times, and
@@ -131,8 +135,8 @@ has_small_input() {
     # Standard input is passed on, because /dev/stdin may be among the files. At 2 KB each, 16,384 files reach the limit.
     {
         find -H "$@" ! -type d | head -n 16384 | sed 's|^/dev/stdin$|/dev/fd/3|' | tr '\n' '\000' | xargs -0 ls -Llnd |
-            awk '{ total += 2048 + $5 * (tolower($0) ~ /\.(t?gz|bz2|xz|zst|br|zip|xlsx|parquet)$/ ? 4 : 1) }
-                 END { exit !(NR > 0 && total < 32 * 1024 * 1024) }'
+            awk '/^-/ { total += 2048 + $5 * (tolower($0) ~ /\.(t?gz|bz2|xz|zst|br|zip|xlsx|parquet)$/ ? 4 : 1) }
+                 END { exit !(total > 0 && total < 32 * 1024 * 1024) }'
     } 3<&0 2>/dev/null
 }
 

@@ -18,7 +18,8 @@ final class ClassCache {
     /**
      * Runs {@link CommonRuns} in a second JVM. If that JVM cannot write a cache, the result is an empty file.
      *
-     * @param args the JVM option that writes the cache, an existing folder to work in and then delete, and the file to create
+     * @param args the JVM option that writes the cache, an existing folder to work in and then delete, and the start and end of the
+     *     name of the file to create next to it. The file's size goes between them.
      */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path work = Path.of(args[1]);
@@ -40,7 +41,8 @@ final class ClassCache {
             }
             boolean succeeded = runs.exitValue() == 0 && Files.exists(unfinished);
             Path result = succeeded ? unfinished : Files.createFile(work.resolve("empty"));
-            Files.move(result, Path.of(args[2]), StandardCopyOption.ATOMIC_MOVE);
+            String name = args[2] + "-" + Files.size(result) + args[3];
+            Files.move(result, work.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
         } finally {
             CommonRuns.delete(work);
         }

@@ -179,6 +179,20 @@ class LauncherTest {
     }
 
     @Test
+    void aTruncatedArchiveIsNotUsed() throws Exception {
+        Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"17\"\n");
+        launch(Map.of(), "classify");
+        Path archive = storedClasses();
+        Files.writeString(archive, "x");
+        assertThat(launch(Map.of(), "classify").code()).isZero();
+        assertThat(root.resolve("jdk/bin/java.log")).doesNotExist();
+        for (int i = 0; i < 600 && archive.toFile().length() != 2; i++) {
+            Thread.sleep(50);
+        }
+        assertThat(storedClasses()).hasContent("x\n").hasSize(2);
+    }
+
+    @Test
     void java25GetsAnAotCacheUnlessTheUserControlsClassSharing() throws Exception {
         Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"25.0.3+9\"\n");
         launch(Map.of(), "classify");
