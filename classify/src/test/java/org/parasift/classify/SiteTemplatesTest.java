@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
@@ -156,6 +157,36 @@ class SiteTemplatesTest {
                         .templates()
                         .list())
                 .isEqualTo(templates);
+    }
+
+    @Test
+    void linesThatWereJoinedWithAParagraphAreDropped() {
+        String caption = "Soldiers guard the bridge during the exchange of prisoners in Istanbul";
+        ArticleCleaner cleaner = cleaner(
+                Template.of("", "Add the Post on", Action.DROP),
+                Template.of("", "Google and", Action.DROP),
+                Template.of("", "end of list", Action.DROP));
+        Map<String, String> rests = Map.of(
+                "Add the Post on\nGoogle and\n" + caption + " on Monday.",
+                caption + " on Monday.",
+                caption + "\nend of list",
+                caption);
+        rests.forEach((joined, rest) -> {
+            String text = LEAD + "\n\n" + joined + "\n\n" + SENTENCE;
+            assertThat(ArticleCleaner.builtIn().clean(text).verdicts().get(2).basis())
+                    .isEqualTo(Basis.JOINED_LINES);
+            CleanedArticle cleaned = cleaner.clean(text);
+            assertThat(cleaned.text()).isEqualTo(LEAD + "\n\n" + rest + "\n\n" + SENTENCE);
+            assertThat(cleaned.template(2)).isPresent();
+        });
+    }
+
+    @Test
+    void aMatchingLineStaysInsideASentence() {
+        String text = LEAD + "\n\nUkraine\nsaid that the next round of talks would be held in\nUkraine\n"
+                + "or in a neutral country, but Russia refuses to send its minister to\nUkraine.";
+        assertThat(cleaner(Template.of("", "Ukraine", Action.DROP)).clean(text).text())
+                .isEqualTo(text);
     }
 
     @Test

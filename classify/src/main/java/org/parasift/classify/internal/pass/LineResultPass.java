@@ -62,12 +62,16 @@ public final class LineResultPass implements Pass {
                 ofSpan[i] = span.role().isFixed()
                         ? ofRole.computeIfAbsent(
                                 span.role(), role -> byRule(Objects.requireNonNull(rules.get(role)), table))
-                        : ofUnit[span.unit()];
+                        : resultOf(span, ofUnit, table.separatedSpans());
                 addToLine(ofLine, span.line(), ofSpan[i]);
             }
         }
         settleDependents(layout.spans(), ofSpan, ofLine);
         table.setResults(List.of(ofSpan), List.of(ofLine));
+    }
+
+    private static Unit resultOf(Span span, Unit[] ofUnit, Map<Span, Unit> separated) {
+        return separated.isEmpty() ? ofUnit[span.unit()] : separated.getOrDefault(span, ofUnit[span.unit()]);
     }
 
     /** Repeats until nothing changes, because chains occur: a definition, the item that links to it, its introduction. */

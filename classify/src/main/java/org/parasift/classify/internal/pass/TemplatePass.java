@@ -1,6 +1,10 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
@@ -27,7 +31,8 @@ import org.parasift.text.Paragraph;
 
 /**
  * Overrides the decisions on units that match a site template. A unit of several lines is dropped only if all of them
- * match, so a recurring fragment is never cut out of a sentence. An article that is removed as a whole stays removed.
+ * match. Otherwise only {@linkplain LooseLines loose lines} at its edges are, so a recurring fragment is never cut out of
+ * a sentence. An article that is removed as a whole stays removed.
  */
 public final class TemplatePass implements Pass {
     /** The log-odds of a decision that was made by hand. */
@@ -50,6 +55,7 @@ public final class TemplatePass implements Pass {
 
     @Override
     public void run(UnitTable table) {
+        table.setSeparatedSpans(Map.of());
         Article article = table.source();
         if (article == null
                 || !index.covers(table.settings().site())
@@ -63,6 +69,7 @@ public final class TemplatePass implements Pass {
                 keys.key(Match.WORDS),
                 table.settings().site());
         List<Span> spans = contentSpans(table, article);
+        Map<Span, Unit> separated = new HashMap<>();
         for (int first = 0, end; first < spans.size(); first = end) {
             Unit unit = table.get(spans.get(first).unit());
             end = first + 1;
@@ -72,8 +79,11 @@ public final class TemplatePass implements Pass {
             Template template = find(unit, source, spans.subList(first, end));
             if (template != null) {
                 apply(template, unit);
+            } else if (end - first > 1 && table.layout() != null && !unit.isTable) {
+                dropLooseLines(unit, source, spans.subList(first, end), separated);
             }
         }
+        table.setSeparatedSpans(separated);
         applyToDividedLines(table, source, spans);
         keys.open(""); // releases the text
     }
@@ -92,6 +102,25 @@ public final class TemplatePass implements Pass {
 
     private static Span span(Paragraph line, Unit unit) {
         return new Span(line.index(), line.start(), line.end(), Role.CONTENT, unit.index);
+    }
+
+    /** A button or label has no punctuation, so it is easily joined with the paragraph next to it. */
+    private void dropLooseLines(Unit unit, Source source, List<Span> spans, Map<Span, Unit> separated) {
+        Predicate<Span> matches = span -> isPlainLine(source, span) && find(unit, source, List.of(span)) != null;
+        for (Span span : LooseLines.of(source.article.text(), spans, matches)) {
+            Unit own = Unit.outsideTable(textScorer);
+            own.adopt(unit);
+            apply(Objects.requireNonNull(find(unit, source, List.of(span))), own);
+            separated.put(span, own);
+        }
+    }
+
+    /** Tests for a whole line without Markdown syntax, whose removal cannot leave half a link. */
+    private static boolean isPlainLine(Source source, Span span) {
+        Paragraph line = source.article.paragraphs().get(span.line());
+        return span.start() == line.start()
+                && span.end() == line.end()
+                && source.visible.of(span.start(), span.end()).length() == line.length();
     }
 
     /** Applies the template for a whole line to all its pieces, unless one of them continues on another line. */

@@ -3,10 +3,12 @@ package org.parasift.classify.internal.unit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.layout.Span;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnitScorer;
@@ -34,6 +36,7 @@ public final class UnitTable {
     /** Null unless the model finds its units before it scores them. */
     private @Nullable UnitLayout layout;
 
+    private Map<Span, Unit> separatedSpans = Map.of();
     private List<Unit> spanResults = List.of();
     private List<Unit> lineResults = List.of();
 
@@ -78,6 +81,7 @@ public final class UnitTable {
         size = 0;
         lines = 0;
         layout = null;
+        separatedSpans = Map.of();
         spanResults = List.of();
         lineResults = List.of();
         otherLanguage = false;
@@ -151,6 +155,16 @@ public final class UnitTable {
     /** Returns the layout that was {@linkplain #setLayout set}, or null if each line lies in one unit. */
     public @Nullable UnitLayout layout() {
         return layout;
+    }
+
+    /** Records the spans that have a result of their own, because a template has separated them from their unit. */
+    public void setSeparatedSpans(Map<Span, Unit> results) {
+        separatedSpans = results;
+    }
+
+    /** Returns the spans that were {@linkplain #setSeparatedSpans separated}, with their results. */
+    public Map<Span, Unit> separatedSpans() {
+        return separatedSpans;
     }
 
     /** Records which unit has the result of each span of the layout, and of each line. */
