@@ -76,6 +76,26 @@ class MarkdownCleaningTest {
         assertThat(cleaned.removed()).extracting(RemovedSpan::reason).containsOnly("teaser card");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[![Bridge](/b.jpg)\nSoldiers guard the border bridge on Monday, hours\nbefore it reopened.](/story)",
+                "[![Bridge](/b.jpg)\n\nSoldiers guard the bridge.\n\nIt reopened on Monday.](/large.JPG?w=900)"
+            })
+    void aLinkedCaptionIsNoCard(String figure) {
+        assertThat(cleaner.clean(LEAD + figure + "\n\n" + END).removed())
+                .extracting(RemovedSpan::reason)
+                .doesNotContain("teaser card");
+    }
+
+    @Test
+    void aLinkAroundTheWholeStoryIsNoCard() {
+        assertThat(cleaner.clean("[![Bridge](/b.jpg)\n\n" + LEAD + END + "](/story)")
+                        .removed())
+                .extracting(RemovedSpan::reason)
+                .doesNotContain("teaser card");
+    }
+
     @Test
     void keepsAWrappedLinkThatHasNoPicture() {
         String story = LEAD

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.layout;
 
 import java.util.BitSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.parasift.classify.internal.markdown.Block;
 import org.parasift.classify.internal.markdown.Inline;
 import org.parasift.classify.internal.markdown.Markdown;
@@ -11,6 +12,9 @@ import org.parasift.text.Paragraph;
 
 /** Answers what a reader of the rendered Markdown sees in a range of an article. Plain text is its own rendering. */
 final class VisibleText {
+    /** A link to one of these enlarges a picture, and its text is a caption. */
+    private static final Pattern PICTURE_FILE = Pattern.compile("(?i)\\.(?:jpe?g|png|gif|webp|avif)(?:[?#]|$)");
+
     private final Article article;
     private final String source;
     private final Markdown markdown;
@@ -101,7 +105,7 @@ final class VisibleText {
                 && !isPointer(line);
     }
 
-    /** Returns whether one link spans these lines, and holds a picture and at least two lines of text. */
+    /** Returns whether one link spans these lines, and holds a picture and at least two blocks of text. */
     boolean isCard(List<Paragraph> lines) {
         if (lines.size() < 3) {
             return false;
@@ -119,10 +123,22 @@ final class VisibleText {
         }
         int end = Search.first(inlines, inline -> inline.start() >= link.end());
         return inlines.subList(first, end).stream().anyMatch(inline -> inline.kind() == Inline.Kind.IMAGE)
-                && lines.stream()
-                                .filter(line -> firstVisible(line) < line.end())
-                                .count()
-                        >= 2;
+                && !PICTURE_FILE.matcher(link.destination()).find()
+                && blocksOfText(lines) >= 2;
+    }
+
+    /** Counts the runs of visible lines between blank lines and hard breaks. */
+    private int blocksOfText(List<Paragraph> lines) {
+        int blocks = 0;
+        boolean isInText = false;
+        int block = lines.get(0).block();
+        for (Paragraph line : lines) {
+            boolean isVisible = firstVisible(line) < line.end();
+            blocks += isVisible && (!isInText || line.block() != block) ? 1 : 0;
+            isInText = isVisible && source.charAt(line.end() - 1) != '\\';
+            block = line.block();
+        }
+        return blocks;
     }
 
     /** Returns whether the article has a link or an image. */
