@@ -138,6 +138,7 @@ def test_standard_input_is_small_only_if_it_is_a_small_file(tmp_path) -> None:
     [
         ("-XX:TieredStopAtLevel=4", [__file__], QUICK),
         ("-XX:-TieredCompilation", [__file__], QUICK),
+        ("-XX:NewRatio=1", [__file__], "-XX:MaxNewSize=32m"),
         ("-XX:MaxNewSize=1g", [__file__], "-XX:MaxNewSize=32m"),
         ("-XX:MaxInlineLevel=9", ["/dev/null"], "-XX:MaxInlineLevel=6"),
     ],

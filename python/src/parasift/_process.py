@@ -94,6 +94,7 @@ class Process:
             return False
         try:
             self._stop()
+            self._forget_input()
         finally:
             self._lock.release()
         return True
@@ -140,6 +141,11 @@ class Process:
         if self._jvm is not None:
             self._jvm.disown()
         self._stop()
+        self._forget_input()
+
+    def _forget_input(self) -> None:
+        self._sent_bytes = 0
+        self._is_small = False
 
 
 def shared(arguments: tuple[str, ...], file_times: tuple[float, ...], templates: bytes = b"") -> Process:

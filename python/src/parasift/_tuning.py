@@ -59,13 +59,15 @@ def options(command: str, small: bool) -> list[str]:
             tuning += _OPTIMIZING_OPTIONS
     if not _COLLECTOR_CHOICE.search(chosen):  # Java refuses to start with two
         tuning.append("-XX:+UseSerialGC")
-        if is_short:
-            tuning += _SMALL_HEAP_OPTIONS
-        elif command == "train":
-            tuning += _TRAINING_OPTIONS
-            if _large_pages_need_request():
-                tuning.append("-XX:+UseTransparentHugePages")
+        if "NewRatio" not in chosen:
+            tuning += _heap_options(command, is_short)
     return [option for option in tuning if _name(option) not in chosen]
+
+
+def _heap_options(command: str, is_short: bool) -> Sequence[str]:
+    if command == "train":
+        return [*_TRAINING_OPTIONS, *(["-XX:+UseTransparentHugePages"] if _large_pages_need_request() else [])]
+    return _SMALL_HEAP_OPTIONS if is_short else []
 
 
 def allows_class_cache() -> bool:

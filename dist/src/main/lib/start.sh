@@ -136,8 +136,9 @@ has_small_input() {
     {
         find -H "$@" ! -type d | head -n 16384 | sed 's|^/dev/stdin$|/dev/fd/3|' | tr '\n' '\000' | xargs -0 ls -Llnd |
             awk '/^-/ { total += 2048 + $5 * (tolower($0) ~ /\.(t?gz|bz2|xz|zst|br|zip|xlsx|parquet)$/ ? 4 : 1) }
+                 /^p/ { total += 2 ^ 30 }
                  END { exit !(total > 0 && total < 32 * 1024 * 1024) }'
-    } 3<&0 2>/dev/null
+    } 2>/dev/null 3<&0
 }
 
 # tune OPTION...: appends to $tuning each option that the user has not set.
@@ -180,6 +181,7 @@ tune_compiler() {
 # tune_heap: adds the serial collector's options for $run. The JVM warns on standard output if a small heap cannot hold a young
 # generation of the given size.
 tune_heap() {
+    case $user_options in *NewRatio*) return 0 ;; esac
     case $run in
         short) tune -XX:MaxNewSize=32m -Xlog:gc+ergo=off ;;
         # Training allocates large arrays. Put them straight into the old generation, and grow the heap only as needed.
