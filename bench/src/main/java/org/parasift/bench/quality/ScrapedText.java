@@ -116,8 +116,8 @@ public final class ScrapedText {
         });
         SpamScores.ofRules(test.stream().filter(Example::counts).toList(), SEED)
                 .forEach((rule, scores) -> rows.add(List.of(rule, scores.f1(), scores.recall(), scores.kept())));
-        String text = describe(test) + ", model-labelled. The model was not trained on these sites, and these articles"
-                + " informed no setting. The development set has other articles from the same sites. Intervals are 95%"
+        String text = describe(test) + ", model-labelled. The model was not trained on these sites, but these articles"
+                + " informed the choice between two thresholds. The development set has other articles from the same sites. Intervals are 95%"
                 + " intervals by article.";
         return new Table("Test set", text, "Classifier | Spam F1 | Spam lines removed | Story lines kept", rows)
                 .withChart("Spam F1, higher is better", "Spam F1", "Classifier");

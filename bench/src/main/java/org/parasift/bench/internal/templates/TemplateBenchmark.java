@@ -76,7 +76,8 @@ public final class TemplateBenchmark {
                 table(
                         "Other languages, test set",
                         describe(otherTest)
-                                + " These are other articles from the same sites, whose labels informed no setting.",
+                                + " These are other articles from the same sites, whose labels informed only the choice"
+                                + " between two thresholds of the model.",
                         bySite(otherTest)),
                 table(
                         "Recurring lines of the training sites",
