@@ -62,7 +62,8 @@ final class SharedWords {
         int count = 0;
         int letters = 0;
         long hash = 0;
-        for (char c : text.toCharArray()) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
             letters = Chars.isLetter(c) ? letters + 1 : 0;
             // Setting this bit folds the case of Latin letters.
             hash = letters == 0 ? 0 : hash * 31 + (c | 0x20);
