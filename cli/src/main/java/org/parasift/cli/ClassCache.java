@@ -1,12 +1,10 @@
 package org.parasift.cli;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
+import org.parasift.classify.internal.file.FileReplacement;
 
 /**
  * Creates the class archive or AOT cache of the Python package. A JVM writes that file as it exits, so another process has to
@@ -43,22 +41,11 @@ final class ClassCache {
             }
             boolean succeeded = runs.exitValue() == 0 && Files.exists(unfinished);
             Path result = succeeded ? unfinished : Files.createFile(work.resolve("empty"));
-            if (succeeded) {
-                flush(result);
-            }
+            FileReplacement.flush(result);
             String name = args[2] + "-" + Files.size(result) + args[3];
-            Files.move(result, work.resolveSibling(name), StandardCopyOption.ATOMIC_MOVE);
+            FileReplacement.replace(result, work.resolveSibling(name));
         } finally {
             CommonRuns.delete(work);
-        }
-    }
-
-    /** After a power failure, a file could otherwise have its final name but not its contents. */
-    private static void flush(Path file) throws IOException {
-        if (file.toFile().setWritable(true)) { // Java creates a class archive as read-only
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
         }
     }
 }
