@@ -49,7 +49,10 @@ final class DocFiles {
         Path crawl = Files.createDirectory(here.resolve("crawl"));
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {
-            Files.writeString(crawl.resolve(i + ".txt"), String.join("\n\n", story(random, i)) + "\n");
+            List<String> story = story(random, i);
+            // Otherwise a headline recurs by chance, and becomes a site template.
+            story.set(0, story.get(0) + " in round " + (char) ('a' + i / 26) + (char) ('a' + i % 26));
+            Files.writeString(crawl.resolve(i + ".txt"), String.join("\n\n", story) + "\n");
         }
         try (OutputStream pages = new GZIPOutputStream(Files.newOutputStream(here.resolve("crawl.warc.gz")))) {
             byte[] text = Files.readAllBytes(crawl.resolve("0.txt"));
