@@ -25,8 +25,8 @@ import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
-import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.template.TemplateSites;
 import org.parasift.io.internal.write.Rescue;
 
 /**
@@ -240,7 +240,7 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
 
     private StageCoverage coverage(SiteTemplates file, SparkSession spark) {
         String name = getOrDefault(templates);
-        return StageCoverage.of(name, new TemplateCoverage(name, file), spark);
+        return StageCoverage.of(name, new TemplateSites(file), spark);
     }
 
     private Broadcast<SharedModel> broadcast(SiteTemplates file, SparkSession spark) {

@@ -10,8 +10,8 @@ import org.apache.spark.sql.execution.QueryExecution;
 import org.apache.spark.sql.util.ExecutionListenerManager;
 import org.apache.spark.sql.util.QueryExecutionListener;
 import org.apache.spark.util.AccumulatorV2;
-import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.io.internal.template.SiteMatches;
+import org.parasift.io.internal.template.TemplateSites;
 
 /**
  * Counts the sites of the texts that a pipeline stage or SQL function classifies, and warns on the driver if a template file
@@ -34,7 +34,7 @@ final class StageCoverage extends AccumulatorV2<String, SiteMatches> {
     }
 
     /** Creates a counter whose warnings are logged after the first query of the session that gives any. */
-    static StageCoverage of(String file, TemplateCoverage coverage, SparkSession spark) {
+    static StageCoverage of(String file, TemplateSites coverage, SparkSession spark) {
         StageCoverage counter = registered(coverage.sites(), spark);
         if (!coverage.sites().isEmpty()) {
             ExecutionListenerManager listeners = spark.listenerManager();
@@ -96,7 +96,7 @@ final class StageCoverage extends AccumulatorV2<String, SiteMatches> {
     /** Removes itself once it has warned, or once no plan or function uses the counter. */
     private record Check(
             String file,
-            TemplateCoverage coverage,
+            TemplateSites coverage,
             WeakReference<StageCoverage> counter,
             ExecutionListenerManager listeners)
             implements QueryExecutionListener {

@@ -25,7 +25,8 @@ class SegmentsTest {
                     + " on Saturday. The coach praised his goalkeeper, who saved a penalty in the last minute of the match."
                     + " The team will play the cup final at the stadium next week, and tickets for the game are sold out."
                     + " City have now lost four of their last five matches, and have fallen to ninth place in the table."
-                    + " Their captain, who injured his knee in training, is expected to miss the rest of the season.";
+                    + " Their captain, who injured his knee in training, is expected to miss the rest of the season."
+                    + " The coach said after the match that the striker and the goalkeeper would both play in the cup final next week.";
     private static final String PROMPT =
             " Sign up for our daily newsletter to get the top stories delivered to your inbox.";
     private static final String FLAT = STORY + PROMPT;

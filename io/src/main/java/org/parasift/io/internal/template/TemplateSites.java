@@ -1,0 +1,46 @@
+package org.parasift.io.internal.template;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Template;
+import org.parasift.train.io.MalformedDataException;
+
+/** The sites that a template file names, and the warnings for articles that have other sites or none. Immutable. */
+public final class TemplateSites {
+    private final NavigableSet<String> sites = new TreeSet<>();
+
+    public TemplateSites(SiteTemplates templates) {
+        templates.list().stream()
+                .map(Template::site)
+                .filter(site -> !site.isEmpty())
+                .forEach(sites::add);
+    }
+
+    /** Returns the sites that the file names. */
+    public Set<String> sites() {
+        return Collections.unmodifiableSet(sites);
+    }
+
+    /** Returns the warnings on some articles, without the name of the file. */
+    public List<String> warnings(SiteMatches counted) {
+        List<String> warnings = new ArrayList<>();
+        if (counted.matching() == 0 && !counted.otherSite().isEmpty()) {
+            warnings.add("none of its sites is in the input (it has " + MalformedDataException.quote(sites.first())
+                    + (sites.size() > 1 ? String.format(Locale.ROOT, " and %,d more", sites.size() - 1) : "")
+                    + "; one site of the input is " + MalformedDataException.quote(counted.otherSite()) + ")");
+        }
+        long withoutSite = counted.withoutSite();
+        if (withoutSite > 0) {
+            warnings.add("the templates of named sites were not applied to "
+                    + String.format(Locale.ROOT, withoutSite == 1 ? "%,d article" : "%,d articles", withoutSite)
+                    + " without a site (give each article a site or URL, or clear the site column of the file)");
+        }
+        return warnings;
+    }
+}
