@@ -264,7 +264,9 @@ final class DocFiles {
     }
 
     private static List<String> spam(Random random, int number) {
-        return List.of("Follow us on Twitter " + number, "Read more: " + words(random, (number + 1) % 4, 2));
+        // A teaser with only filler words would be a borderline case.
+        String teaser = words(random, (number + 1) % 4, 2).replace("of the of the", "Ten best beaches");
+        return List.of("Follow us on Twitter " + number, "Read more: " + teaser);
     }
 
     /** Labelled paragraphs of articles, or texts of their own. */
