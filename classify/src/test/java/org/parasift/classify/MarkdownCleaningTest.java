@@ -89,6 +89,14 @@ class MarkdownCleaningTest {
     }
 
     @Test
+    void aLinkWithoutAPictureIsNoCard() {
+        String link = "[Peru reopens the bridge.\n\nEcuador agrees.\n\nThe ministers will meet again.](/talks)";
+        assertThat(cleaner.clean(LEAD + link + "\n\n" + END).removed())
+                .extracting(RemovedSpan::reason)
+                .doesNotContain("teaser card");
+    }
+
+    @Test
     void aLinkAroundTheWholeStoryIsNoCard() {
         assertThat(cleaner.clean("[![Bridge](/b.jpg)\n\n" + LEAD + END + "](/story)")
                         .removed())

@@ -29,7 +29,7 @@ final class Quotations {
         return replaced == text ? result : result.with(replaced);
     }
 
-    /** Most single marks are apostrophes. */
+    /** Tests whether a mark opens a quotation anywhere in a text. Most single marks are apostrophes. */
     private static boolean hasOpening(String text, char mark) {
         for (int at = text.indexOf(mark); at >= 0; at = text.indexOf(mark, at + 1)) {
             if (isOpening(text, at)) {

@@ -88,15 +88,15 @@ final class UnitList {
                     passage.kind() == Passage.Kind.SUBHEADING,
                     attributions.get(unit)));
         }
-        keepCardThatIsTheStory();
+        unmarkOversizedCards();
         // A paragraph that continues after a page number precedes that line.
         spans.sort(Comparator.comparingInt(Span::line));
         Layout layout = Layout.ofUnits(PassageArticles.of(lines, passages, texts), texts, markdownForms, traits);
         return new UnitLayout(layout, unscored.mergedWith(spans), isDivided ? pieces : List.of(), tied, cards);
     }
 
-    /** An anchor that was never closed can enclose a whole article. */
-    private void keepCardThatIsTheStory() {
+    /** Unmarks a card with half of the text, because an unclosed anchor can enclose a whole article. */
+    private void unmarkOversizedCards() {
         long length =
                 cards.isEmpty() ? 0 : texts.stream().mapToLong(String::length).sum();
         for (int unit = cards.nextSetBit(0); unit >= 0; unit = cards.nextSetBit(unit + 1)) {

@@ -112,7 +112,7 @@ public final class LineResultPass implements Pass {
         return table.get(unit - 1).basis == Basis.TEMPLATE || table.get(unit).basis == Basis.TEMPLATE;
     }
 
-    /** The summary in a card reads like story text. Cards are scored all the same, as context for their neighbours. */
+    /** Applies the rule for teaser cards. The model still scores them, as context for their neighbours. */
     private void settleCards(UnitTable table, UnitLayout layout, Unit[] ofUnit) {
         if (layout.cards().isEmpty()) {
             return;

@@ -104,7 +104,7 @@ public final class TemplatePass implements Pass {
         return new Span(line.index(), line.start(), line.end(), Role.CONTENT, unit.index);
     }
 
-    /** A button or label has no punctuation, so it is easily joined with the paragraph next to it. */
+    /** Drops matching lines at the edges of a unit. Labels lack punctuation, so they are often joined with a paragraph. */
     private void dropLooseLines(Unit unit, Source source, List<Span> spans, Map<Span, Unit> separated) {
         Predicate<Span> matches = span -> isPlainLine(source, span) && find(unit, source, List.of(span)) != null;
         for (Span span : LooseLines.of(source.article.text(), spans, matches)) {

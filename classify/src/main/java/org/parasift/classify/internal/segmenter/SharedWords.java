@@ -13,7 +13,7 @@ final class SharedWords {
     /** Words are compared by this many letters, and shorter ones are ignored. */
     private static final int STEM = 6;
 
-    /** These stand for the story unit of a stem that is in none, or in more than one. */
+    /** Markers for a stem that appears in no story unit, and in more than one. */
     private static final int NONE = -1;
 
     private static final int SEVERAL = -2;
