@@ -19,7 +19,7 @@ import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.pipeline.RemovalReasons;
 import org.parasift.classify.internal.pipeline.ScoredPage;
 import org.parasift.classify.internal.score.MarkupScorer;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.classify.internal.unit.ArticleSettings;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.ScoredSegment;
@@ -149,10 +149,9 @@ public final class ParagraphClassifier {
      */
     public ParagraphClassifier forPage(WebPage page) {
         String title = settings.title().isEmpty() ? page.metadata().title() : settings.title();
-        boolean needsSite =
-                !model.templates().isEmpty() && SiteNames.normalize(site.get()).isEmpty();
-        ParagraphClassifier own =
-                needsSite ? forSite(() -> SiteNames.ofPage(page.metadata().url())) : this;
+        ParagraphClassifier own = model.templates().isEmpty()
+                ? this
+                : forSite(ArticleSite.of(site).orPage(page.metadata().url()));
         return markup.model == null
                 ? own
                 : own.with(own.settings.withTitle(title)).with(new Markup(markup.model, markup.bodyOnly, page));
@@ -167,7 +166,7 @@ public final class ParagraphClassifier {
     public ParagraphClassifier forSite(Supplier<String> name) {
         ArticleSettings own = settings;
         if (model.pipeline().usesSite()) {
-            own = own.withSite(model.templates().isEmpty() ? name.get() : SiteNames.normalize(name.get()));
+            own = model.templates().isEmpty() ? own.withSite(name.get()) : own.withTemplateSite(ArticleSite.of(name));
         }
         return new ParagraphClassifier(model, analyzers, own, markup, name);
     }

@@ -46,8 +46,8 @@ public record Template(
     }
 
     /**
-     * Creates a template. The site is stored in lower case, and a URL as its host without {@code www.}. The URL of a
-     * web archive or redirector stands for the site that it embeds. If it embeds none, the template applies to every site.
+     * Creates a template. The site is stored in lower case, and a URL as its host without {@code www.}. A template
+     * for a web archive or redirector applies to the articles with such a URL, after the templates of their publisher.
      *
      * @param site the site's name or any URL on it
      * @param line an example of the line
@@ -60,7 +60,7 @@ public record Template(
      * @throws IllegalArgumentException if a number is out of range
      */
     public Template {
-        site = SiteNames.normalize(site);
+        site = SiteNames.literal(site);
         Objects.requireNonNull(line, "line");
         Objects.requireNonNull(match, "match");
         Objects.requireNonNull(action, "action");

@@ -54,6 +54,32 @@ class SiteTemplatesTest {
     }
 
     @Test
+    void aTemplateForAnArchiveAppliesToNoOtherSite() {
+        ArticleCleaner cleaner = cleaner(learned("web.archive.org", SENTENCE, 0));
+        for (String site : List.of("", "a.example", "https://archive.ph/newest/a.example/1")) {
+            assertThat(cleaner.forSite(() -> site).clean(ARTICLE).isRemoved(1))
+                    .as(site)
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void thePublisherPrecedesTheArchiveAndTheArchivePrecedesEverySite() {
+        String url = "https://web.archive.org/web/2025/a.example/1";
+        Template archive = learned("web.archive.org", SENTENCE, 0);
+        assertThat(isRemovedAt(url, archive, Template.of("a.example", SENTENCE, Action.KEEP)))
+                .isFalse();
+        assertThat(isRemovedAt(url, archive, Template.of("", SENTENCE, Action.KEEP)))
+                .isTrue();
+        assertThat(isRemovedAt("https://web.archive.org/", archive, Template.of("", SENTENCE, Action.KEEP)))
+                .isTrue();
+    }
+
+    private static boolean isRemovedAt(String site, Template... templates) {
+        return cleaner(templates).forSite(() -> site).clean(ARTICLE).isRemoved(1);
+    }
+
+    @Test
     void aPageWithARelativeUrlHasNoSite() {
         assertThat(SiteNames.ofPage("https://www.A.example/news/1")).isEqualTo("a.example");
         assertThat(SiteNames.ofPage("/news/1")).isEmpty();

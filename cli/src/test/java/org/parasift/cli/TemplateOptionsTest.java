@@ -84,6 +84,17 @@ class TemplateOptionsTest {
         assertThat(footers(run("clean", data, "--templates", templates).out())).isOne();
     }
 
+    @Test
+    void evaluateAppliesARowForAnArchive() throws IOException {
+        Path data = labelled("url.csv");
+        Files.writeString(data, Files.readString(data).replace("https://www.news.", "https://archive.ph/newest/news."));
+        Files.writeString(templates, SiteSamples.templates("archive.ph", "drop"));
+        Run run = run("evaluate", data, "--templates", templates, "--json=-");
+        JsonNode scores = new ObjectMapper().readTree(run.out());
+        assertThat(scores.path("decisions").path("dropped").asInt()).isEqualTo(ARTICLES);
+        assertThat(run.err()).doesNotContain("t.csv");
+    }
+
     /** Labels the footer as spam on its own site only. The file's name starts with the field that gives the site. */
     private Path labelled(String name) throws IOException {
         String field = name.substring(0, name.indexOf('.'));

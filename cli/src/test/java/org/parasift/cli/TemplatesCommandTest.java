@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Template;
 import org.parasift.cli.command.ExitCode;
@@ -97,6 +98,26 @@ class TemplatesCommandTest {
             records.append(form.replace('\'', '"').replace("%s", JsonObject.quote(SiteSamples.article(i))) + "\n");
         }
         assertLearnedAndApplied(Files.writeString(root.resolve("a.jsonl"), records), "news.example");
+    }
+
+    /** Version 0.4.0 learned the templates of these records under the first name. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    web.archive.org | 'url':'https://web.archive.org/web/20250301080000/https://news.example/1',
+                    archive.ph      | 'url':'https://archive.ph/Ab3dE',
+                    news.google.com | 'link':'https://news.google.com/read/CBMiAAAA','source':'Courier',
+                    crawl           | 'source':'crawl','metadata':{'url':'https://news.example/1'},
+                    """)
+    void aRowForTheLiteralSiteAppliesOnlyToItsArticles(String site, String members) throws IOException {
+        Path file = Files.writeString(
+                root.resolve("templates.csv"), "site,line,decision\n" + site + "," + FOOTER + ",drop\n");
+        Path input = Files.writeString(
+                root.resolve("a.jsonl"),
+                SiteSamples.record(0, members.replace('\'', '"'))
+                        + SiteSamples.record(1, "\"site\":\"news.example\","));
+        Run clean = Run.in(root, "", "clean", input, "--templates", file, "--any-topic", "--to", "jsonl");
+        assertThat(clean.out().lines().map(line -> line.contains(FOOTER))).containsExactly(false, true);
+        assertThat(clean.err()).doesNotContain("templates.csv");
     }
 
     @Test

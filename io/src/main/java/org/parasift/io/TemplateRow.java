@@ -102,10 +102,6 @@ final class TemplateRow {
             doubts.add("seems to have '?' in place of letters, and matches only text with the same damage"
                     + " (save the original file as CSV UTF-8)");
         }
-        if (template.site().isEmpty() && !text("site").isBlank()) {
-            doubts.add("the site is a web archive, cache or redirector, so the row applies to every site"
-                    + " (name the publisher's site, or learn the templates again)");
-        }
         return doubts;
     }
 

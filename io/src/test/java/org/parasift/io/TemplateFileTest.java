@@ -136,12 +136,12 @@ class TemplateFileTest {
     }
 
     @Test
-    void aRowForAnArchiveAppliesToEverySiteWithAWarning() throws IOException {
+    void aRowForAnArchiveKeepsItsSite() throws IOException {
         String row = "web.archive.org,Follow us,drop";
-        assertEquals(
-                List.of(Template.of("", "Follow us", Action.DROP)),
-                read(("site,line,decision\n" + row).getBytes(UTF_8)));
-        assertThat(warnings(row, UTF_8)).singleElement(STRING).contains("t.csv:2: ", "applies to every site");
+        assertThat(read(("site,line,decision\n" + row).getBytes(UTF_8)))
+                .extracting(Template::site)
+                .containsExactly("web.archive.org");
+        assertThat(warnings(row, UTF_8)).isEmpty();
     }
 
     private static List<String> warnings(String rows, Charset encoding) throws IOException {

@@ -47,7 +47,7 @@ final class ClassifiedRows {
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
             results = classifier.classify(text);
-            report.sites.add(text::templateSite, templateSites);
+            report.sites.add(text.templateSiteSupplier(), templateSites);
         } else {
             report.fail(wrong);
             results = RowClassifier.failed(wrong);

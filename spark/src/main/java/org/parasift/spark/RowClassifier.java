@@ -27,7 +27,7 @@ import org.parasift.classify.Outcome;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.Topic;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
@@ -159,7 +159,7 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
     }
 
     /** Returns the values of {@link #COLUMNS} for the value of a column, whose site may be a URL, and reports the site that applied. */
-    Object[] classify(@Nullable String text, @Nullable String site, Consumer<String> sites) {
+    Object[] classify(@Nullable String text, @Nullable String site, Consumer<ArticleSite> sites) {
         if (text == null) {
             return failed("no text");
         }
@@ -198,11 +198,9 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
     /** A cleaned value, which has an outline if it is written as Markdown. */
     record Cleaned(CleanedArticle result, Optional<WebPage> page, Optional<Outline> outline) {
         /** Returns the site whose templates applied: the given one, or else the one that the page declares. */
-        String site(@Nullable String given) {
-            String name = SiteNames.normalize(Objects.requireNonNullElse(given, ""));
-            return name.isEmpty() && page.isPresent()
-                    ? SiteNames.ofPage(page.get().metadata().url())
-                    : name;
+        ArticleSite site(@Nullable String given) {
+            return ArticleSite.of(() -> Objects.requireNonNullElse(given, ""))
+                    .orPage(page.map(own -> own.metadata().url()).orElse(""));
         }
 
         /** Returns the cleaned text. Links are resolved against the URL that the page declares, or else the site's. */

@@ -10,6 +10,7 @@ import org.apache.spark.sql.execution.QueryExecution;
 import org.apache.spark.sql.util.ExecutionListenerManager;
 import org.apache.spark.sql.util.QueryExecutionListener;
 import org.apache.spark.util.AccumulatorV2;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.internal.template.SiteMatches;
 import org.parasift.io.internal.template.TemplateSites;
 
@@ -17,7 +18,7 @@ import org.parasift.io.internal.template.TemplateSites;
  * Counts the sites of the texts that a pipeline stage or SQL function classifies, and warns on the driver if a template file
  * does not fit them. Evaluation is lazy and a task sees only some sites, so the check follows each query. Thread-safe.
  */
-final class StageCoverage extends AccumulatorV2<String, SiteMatches> {
+final class StageCoverage extends AccumulatorV2<ArticleSite, SiteMatches> {
     private static final long serialVersionUID = 1;
     private static final System.Logger LOG = System.getLogger(ParagraphTransformer.class.getName());
 
@@ -55,12 +56,12 @@ final class StageCoverage extends AccumulatorV2<String, SiteMatches> {
     }
 
     @Override
-    public synchronized void add(String site) {
-        matches.add(() -> site, sites);
+    public synchronized void add(ArticleSite site) {
+        matches.add(site, sites);
     }
 
     @Override
-    public void merge(AccumulatorV2<String, SiteMatches> other) {
+    public void merge(AccumulatorV2<ArticleSite, SiteMatches> other) {
         SiteMatches more = other.value();
         synchronized (this) {
             matches.addAll(more);

@@ -91,6 +91,22 @@ class TemplateColumnsTest {
     }
 
     @Test
+    void aRowForAnArchiveAppliesOnlyToArchivedArticles() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("archive.csv"), "site,line,decision\narchive.ph," + LAST_LINE + ",drop\n");
+        Dataset<Row> rows = Local.SPARK.createDataFrame(
+                List.of(
+                        RowFactory.create(TEXT, "https://archive.ph/newest/a.example/1"),
+                        RowFactory.create(SiteCorpus.page("https://archive.ph/Ab3dE", TEXT), null),
+                        RowFactory.create(TEXT, "https://a.example/1")),
+                StructType.fromDDL("text string, url string"));
+        ParagraphTransformer stage =
+                new ParagraphTransformer().setTemplates(file.toUri().toString()).setSiteCol("url");
+        assertThat(values(stage.transform(rows), "contains(parasift.cleaned, 'NATO')"))
+                .containsExactly(false, false, true);
+    }
+
+    @Test
     void aStageWarnsOnceIfNoPartitionHasASiteOfTheFile() throws IOException, TimeoutException {
         List<String> warnings = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(ParagraphTransformer.class.getName());

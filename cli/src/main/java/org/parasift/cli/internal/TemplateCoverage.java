@@ -34,7 +34,9 @@ public final class TemplateCoverage {
 
     /** Counts the articles of labelled data and prints the warnings. */
     public void check(Corpus corpus, Console console) {
-        Example.byArticle(corpus.examples()).values().forEach(rows -> add(rows.get(0)::templateSite));
+        Example.byArticle(corpus.examples())
+                .values()
+                .forEach(rows -> add(rows.get(0).templateSiteSupplier()));
         warn(console);
     }
 

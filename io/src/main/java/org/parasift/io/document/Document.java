@@ -11,6 +11,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
@@ -130,6 +131,16 @@ public sealed interface Document {
             return Site.forTemplates(siteFields(), id, origin.folder(), pageUrl());
         }
 
+        /**
+         * Returns the site in the form that {@link ParagraphClassifier#forSite} takes. It supplies {@link #templateSite()},
+         * and also selects the templates for the web archive or redirector that the record names.
+         *
+         * @return a supplier that looks the site up when it is called
+         */
+        public Supplier<String> templateSiteSupplier() {
+            return new ArticleSite(this::templateSite, () -> Site.literal(members(), id, origin.folder(), pageUrl()));
+        }
+
         /** {@return the article's <code>http</code> or <code>https</code> address, or an empty string if it is unknown} */
         public String url() {
             return Site.url(siteFields(), id, pageUrl());
@@ -151,7 +162,7 @@ public sealed interface Document {
          * @return a classifier for this article
          */
         public ParagraphClassifier configure(ParagraphClassifier classifier) {
-            Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : this::templateSite;
+            Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : templateSiteSupplier();
             ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
             return origin.page().map(own::forPage).orElse(own);
         }

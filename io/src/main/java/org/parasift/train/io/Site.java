@@ -68,6 +68,27 @@ public final class Site {
     }
 
     /**
+     * Returns the same as {@link #forTemplates}, except that it ignores metadata, and that a web archive or redirector is
+     * itself the site. Version 0.4.0 learned templates under this name.
+     *
+     * @param pageUrl the URL that the page declares, or an empty string
+     */
+    public static String literal(Map<String, String> members, String id, String folder, String pageUrl) {
+        Map<String, String> known = fields(members, folder);
+        return Stream.of(
+                        values(known, NAMES).flatMap(value -> name(value).stream()),
+                        values(known, ADDRESSES).flatMap(value -> address(value).stream()),
+                        Stream.of(id, pageUrl).filter(Site::isUrl),
+                        values(known, List.of(SOURCE)).flatMap(value -> name(value).stream()),
+                        namedFolder(folder).stream())
+                .flatMap(Function.identity())
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .map(SiteNames::literal)
+                .orElse("");
+    }
+
+    /**
      * Returns the article's {@code http} or {@code https} address, or an empty string if it is unknown.
      *
      * @param pageUrl the URL that the page declares, or an empty string

@@ -3,8 +3,10 @@ package org.parasift.train.corpus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.text.Article;
 import org.parasift.train.io.Site;
 
@@ -32,9 +34,15 @@ public record Example(
      * @param title the article's title, or an empty string
      * @param site the site that fields such as {@code url} imply, or an empty string
      * @param accepted whether the label is a model's suggestion that the user accepted in bulk
+     * @param literalSite the {@linkplain Site#literal literal site} of the same fields, or an empty string
      */
-    public record Metadata(String title, String site, boolean accepted) {
+    public record Metadata(String title, String site, boolean accepted, String literalSite) {
         public static final Metadata NONE = new Metadata("", "");
+
+        /** Creates the metadata of an article with only one name for its site. */
+        public Metadata(String title, String site, boolean accepted) {
+            this(title, site, accepted, site);
+        }
 
         /** Creates the metadata of a label that is not an accepted suggestion. */
         public Metadata(String title, String site) {
@@ -43,7 +51,7 @@ public record Example(
 
         /** Returns a copy with another origin of the label. */
         public Metadata accepted(boolean isAccepted) {
-            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted);
+            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, literalSite);
         }
     }
 
@@ -68,12 +76,17 @@ public record Example(
 
     /** Supplies the article's site and title to a classifier, as cleaning does. */
     public ParagraphClassifier configure(ParagraphClassifier classifier) {
-        return classifier.forSite(this::templateSite).withTitle(metadata::title);
+        return classifier.forSite(templateSiteSupplier()).withTitle(metadata::title);
     }
 
     /** Returns the site whose templates apply: that of the site column, or else the one that cleaning would find. */
     public String templateSite() {
         return site.isEmpty() ? metadata.site : Site.of(Map.of("site", site), "", "");
+    }
+
+    /** Supplies {@link #templateSite}, and also selects the templates for the web archive or redirector that the row names. */
+    public Supplier<String> templateSiteSupplier() {
+        return new ArticleSite(this::templateSite, () -> site.isEmpty() ? metadata.literalSite : site);
     }
 
     /** Returns a copy with another label, kind and certainty. */

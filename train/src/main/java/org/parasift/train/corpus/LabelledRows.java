@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.text.Article;
@@ -170,7 +171,8 @@ final class LabelledRows {
         Document.Origin origin = new Document.Origin(file, "", Format.CSV, false, "", json)
                 .withRows(reader.row().stream().toList(), List.of());
         Document.Text document = new Document.Text(id, NO_TEXT, origin);
-        return new Example.Metadata(document.title(), document.templateSite());
+        ArticleSite site = ArticleSite.of(document.templateSiteSupplier());
+        return new Example.Metadata(document.title(), site.get(), false, site.literalName());
     }
 
     private List<DataRecord> records(ArticleRows.Rows article) {

@@ -44,8 +44,8 @@ public final class TemplatePass implements Pass {
     private final TemplateKeys keys = new TemplateKeys();
     private final TemplateKeys visibleKeys = new TemplateKeys();
 
-    /** An article with the keys of its title and its site. */
-    private record Source(Article article, VisibleWords visible, long headline, long site) {}
+    /** An article with the keys of its title and its sites. */
+    private record Source(Article article, VisibleWords visible, long headline, List<Long> sites) {}
 
     public TemplatePass(TemplateIndex index, String dropLabel, TextModelScorer textScorer) {
         this.index = index;
@@ -57,17 +57,13 @@ public final class TemplatePass implements Pass {
     public void run(UnitTable table) {
         table.setSeparatedSpans(Map.of());
         Article article = table.source();
-        if (article == null
-                || !index.covers(table.settings().site())
-                || table.filteredTopic().status() == Topic.Status.OFF_TOPIC) {
+        List<Long> sites =
+                index.sitesOf(table.settings().site(), table.settings().literalSite());
+        if (article == null || sites.isEmpty() || table.filteredTopic().status() == Topic.Status.OFF_TOPIC) {
             return;
         }
         keys.open(table.settings().title());
-        Source source = new Source(
-                article,
-                new VisibleWords(article),
-                keys.key(Match.WORDS),
-                table.settings().site());
+        Source source = new Source(article, new VisibleWords(article), keys.key(Match.WORDS), sites);
         List<Span> spans = contentSpans(table, article);
         Map<Span, Unit> separated = new HashMap<>();
         for (int first = 0, end; first < spans.size(); first = end) {
@@ -156,7 +152,7 @@ public final class TemplatePass implements Pass {
         boolean allDropped = true;
         for (Span span : spans) {
             List<TemplateKeys> forms = open(source, span);
-            Template template = index.find(source.site, forms, score(unit));
+            Template template = index.find(source.sites, forms, score(unit));
             if (template != null && template.action() == Action.KEEP) {
                 return template;
             }

@@ -20,7 +20,12 @@ public final class SiteNames {
      * #original} address, so the result is empty if there is none.
      */
     public static String normalize(String site) {
-        String name = original(site.strip()).toLowerCase(Locale.ROOT);
+        return literal(original(site.strip()));
+    }
+
+    /** Returns the same as {@link #normalize}, except that a web archive, cache or redirector is itself the site. */
+    public static String literal(String site) {
+        String name = site.strip().toLowerCase(Locale.ROOT);
         if (name.indexOf('/') < 0 && name.indexOf(':') < 0 && !name.startsWith("www.")) {
             return name;
         }
@@ -37,7 +42,12 @@ public final class SiteNames {
 
     /** Returns the site of the URL that a page declares, or an empty string if that URL is relative. */
     public static String ofPage(String url) {
-        return URL.matcher(url.strip()).matches() ? normalize(url) : "";
+        return isAbsolute(url) ? normalize(url) : "";
+    }
+
+    /** Returns whether an address is an {@code http} or {@code https} URL with a host. */
+    static boolean isAbsolute(String url) {
+        return URL.matcher(url.strip()).matches();
     }
 
     /** Returns the host of a URL or domain name, in lower case and without {@code www.}. */

@@ -30,7 +30,7 @@ final class ClientBatches {
     /** Counts an article of a batch, unless its text is missing. */
     synchronized void add(String batch, Document.Text text) {
         if (!text.article().paragraphs().isEmpty()) {
-            open.computeIfAbsent(batch, absent -> new SiteMatches()).add(text::templateSite, coverage.sites());
+            open.computeIfAbsent(batch, absent -> new SiteMatches()).add(text.templateSiteSupplier(), coverage.sites());
         }
     }
 

@@ -93,7 +93,7 @@ final class DocumentRun {
 
     /** Passes the site of every article to a check, including the articles that an interrupted run has finished. */
     DocumentRun checking(TemplateCoverage coverage) {
-        observer = text -> coverage.add(text::templateSite);
+        observer = text -> coverage.add(text.templateSiteSupplier());
         return this;
     }
 

@@ -182,7 +182,7 @@ public final class ExplainCommand extends BaseCommand {
                 missing.remove(id);
                 if (document instanceof Document.Text text) {
                     splitRows.add(text);
-                    coverage.add(text::templateSite);
+                    coverage.add(text.templateSiteSupplier());
                     out.write(explainer.apply(text));
                 } else if (document instanceof Document.Failed failed) {
                     console.complain(failed.reason());

@@ -5,11 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -120,8 +122,11 @@ public final class LabelCommand extends BaseCommand {
     }
 
     private Collection<Labelling.Source> articles(Model read) throws IOException {
-        ArticleSample articles = new ArticleSample(
-                sample, read.templates().isEmpty() ? Document.Text::labelledSite : Document.Text::templateSite);
+        TemplateCoverage coverage = model.templateCoverage();
+        Function<Document.Text, String> site = read.templates().isEmpty()
+                ? Document.Text::labelledSite
+                : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(coverage.sites());
+        ArticleSample articles = new ArticleSample(sample, site);
         try (Documents documents = input.open(console)) {
             UnlabelledArticles.read(console, documents, input.strict(), articles::add);
         }
@@ -130,7 +135,6 @@ public final class LabelCommand extends BaseCommand {
                     + ", sampled at random (see --sample)");
         }
         Collection<Labelling.Source> sources = articles.sources();
-        TemplateCoverage coverage = model.templateCoverage();
         sources.forEach(source -> coverage.add(source::site));
         coverage.warn(console);
         return sources;

@@ -3,7 +3,7 @@ package org.parasift.io.internal.template;
 import java.io.Serializable;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.ArticleSite;
 
 /** Counts how the sites of some articles relate to those of a template file. Not thread-safe. */
 public final class SiteMatches implements Serializable {
@@ -20,7 +20,7 @@ public final class SiteMatches implements Serializable {
         if (fileSites.isEmpty()) {
             return;
         }
-        String name = SiteNames.normalize(site.get());
+        String name = ArticleSite.of(site).nameAmong(fileSites);
         if (name.isEmpty()) {
             withoutSite++;
         } else if (fileSites.contains(name)) {

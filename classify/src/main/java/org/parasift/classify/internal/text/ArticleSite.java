@@ -1,0 +1,53 @@
+package org.parasift.classify.internal.text;
+
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The two names under which an article finds its templates. They are learned under the publisher's name. A template may
+ * also name the <em>literal</em> site, such as the host of a web archive, as those of version 0.4.0 do.
+ *
+ * @param publisher supplies the site's name or the article's URL, or an empty string
+ * @param literal supplies the same, but without looking into metadata or an embedded address
+ */
+public record ArticleSite(Supplier<String> publisher, Supplier<String> literal) implements Supplier<String> {
+    /** Returns the argument if it has both names, and otherwise derives both from the name or URL that it supplies. */
+    public static ArticleSite of(Supplier<String> site) {
+        return site instanceof ArticleSite both ? both : new ArticleSite(site, site);
+    }
+
+    @Override
+    public String get() {
+        return publisher.get();
+    }
+
+    /** Returns the publisher's normalized name, or an empty string. */
+    public String name() {
+        return SiteNames.normalize(publisher.get());
+    }
+
+    /** Returns the normalized literal name, or an empty string. */
+    public String literalName() {
+        return SiteNames.literal(literal.get());
+    }
+
+    /** Returns the literal name if only that is one of some sites, and otherwise the publisher's. */
+    public String nameAmong(Set<String> sites) {
+        String name = name();
+        if (sites.contains(name)) {
+            return name;
+        }
+        String literalName = literalName();
+        return sites.contains(literalName) ? literalName : name;
+    }
+
+    /** Takes each missing name from the URL that a page declares, unless that URL is relative. */
+    public ArticleSite orPage(String url) {
+        if (!SiteNames.isAbsolute(url)) {
+            return this;
+        }
+        return new ArticleSite(
+                () -> name().isEmpty() ? url : publisher.get(),
+                () -> literalName().isEmpty() ? url : literal.get());
+    }
+}
