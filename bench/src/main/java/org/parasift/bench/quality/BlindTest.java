@@ -38,7 +38,7 @@ public final class BlindTest {
                 "English articles as other people's scrapers saved them, one from each of " + articles
                         + " random sites that are in no other data set. The labels are model-labelled. Nothing was"
                         + " trained or tuned on these sites. Intervals are 95% intervals by article.",
-                "Classifier | Rows | Spam | F1 | Precision | Recall | On-topic recall",
+                "Classifier | Rows | Spam | F1 | Precision | Recall | On-topic recall | Mean F1 of sites with spam",
                 rows);
         return new ScoreReport(
                         "blind",
@@ -69,6 +69,6 @@ public final class BlindTest {
     }
 
     private static List<Object> row(String name, SpamScores of) {
-        return List.of(name, of.rows(), of.spam(), of.f1(), of.precision(), of.recall(), of.kept());
+        return List.of(name, of.rows(), of.spam(), of.f1(), of.precision(), of.recall(), of.kept(), of.meanF1OfSites());
     }
 }

@@ -103,24 +103,29 @@ public final class ScrapedText {
         SpamScores scores = SpamScores.of(predictions, SEED);
         return new ScoreReport("scraped", "Scraped text in other languages", tables, hashes, describe(test))
                 .withFinding(
-                        "On scraped articles in other languages, spam F1 is %.3f and %.1f%% of the story lines are kept.",
-                        scores.f1().value(), 100 * scores.kept().value());
+                        "On scraped articles in other languages, spam F1 is %.3f, or %.3f averaged by site, and %.1f%% of the story lines are kept.",
+                        scores.f1().value(),
+                        scores.meanF1OfSites(),
+                        100 * scores.kept().value());
     }
 
     private Table overall(Map<String, ArticleCleaner> cleaners) {
         List<List<Object>> rows = new ArrayList<>();
         cleaners.forEach((name, cleaner) -> {
             List<Prediction> predictions = BlindTest.removals(cleaner.anySubject(), test);
-            SpamScores scores = SpamScores.of(predictions, SEED);
-            rows.add(List.of(name, scores.f1(), scores.recall(), scores.kept()));
+            rows.add(row(name, SpamScores.of(predictions, SEED)));
         });
         SpamScores.ofRules(test.stream().filter(Example::counts).toList(), SEED)
-                .forEach((rule, scores) -> rows.add(List.of(rule, scores.f1(), scores.recall(), scores.kept())));
+                .forEach((rule, scores) -> rows.add(row(rule, scores)));
         String text = describe(test) + ", model-labelled. The model was not trained on these sites, but these articles"
                 + " informed the choice between two thresholds. The development set has other articles from the same sites. Intervals are 95%"
                 + " intervals by article.";
-        return new Table("Test set", text, "Classifier | Spam F1 | Spam lines removed | Story lines kept", rows)
-                .withChart("Spam F1, higher is better", "Spam F1", "Classifier");
+        String head = "Classifier | Spam F1 | Spam lines removed | Story lines kept | Mean F1 of sites with spam";
+        return new Table("Test set", text, head, rows).withChart("Spam F1, higher is better", "Spam F1", "Classifier");
+    }
+
+    private static List<Object> row(String name, SpamScores scores) {
+        return List.of(name, scores.f1(), scores.recall(), scores.kept(), scores.meanF1OfSites());
     }
 
     private Table byLanguage(List<Prediction> predictions) {
