@@ -68,6 +68,7 @@ public record Table(
     }
 
     private List<BarChart.Bar> bars(String valueColumn, String labelColumn, Optional<String> groupColumn) {
+        double unit = valueColumn.endsWith("(%)") ? 100 : 1; // such cells store fractions
         List<BarChart.Bar> bars = new ArrayList<>();
         for (List<TableValue> row : rows) {
             TableValue label = cell(row, labelColumn);
@@ -76,9 +77,9 @@ public record Table(
                     .ifPresent(of -> bars.add(new BarChart.Bar(
                             groupColumn.map(column -> cell(row, column).text()).orElse(""),
                             label.text(),
-                            of.value(),
-                            of.low(),
-                            of.high(),
+                            unit * of.value(),
+                            unit * of.low(),
+                            unit * of.high(),
                             value.text().replaceFirst(" \\(.*", ""),
                             label.isStrong()
                                     || label.text().toLowerCase(Locale.ROOT).startsWith("parasift"))));

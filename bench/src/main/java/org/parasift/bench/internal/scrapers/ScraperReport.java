@@ -72,7 +72,7 @@ final class ScraperReport {
                 + " relevant if the topic filter calls the page's ground truth on-topic, and dropped if `clean` removes"
                 + " it as off-topic.";
         return new Table("By language", text, "Language | " + COLUMNS, rows)
-                .withChart("Story kept, higher is better", KEPT, "Method", "Language");
+                .withChart("Story kept (%), higher is better", KEPT, "Method", "Language");
     }
 
     private static Table byScraper(List<TextScore> scores) {

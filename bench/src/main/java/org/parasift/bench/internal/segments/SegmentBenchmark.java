@@ -131,10 +131,8 @@ public final class SegmentBenchmark {
                         + " count as sentences.";
         return new Table("Flattened articles", text, COLUMNS, rows)
                 .withChart(
-                        "Boilerplate characters removed, higher is better",
-                        "Boilerplate removed (%)",
-                        "Method",
-                        "Input");
+                        "Boilerplate characters removed (%), higher is better",
+                        "Boilerplate removed (%)", "Method", "Input");
     }
 
     private Table collected(SortedMap<String, List<Scrape>> bySite) {
