@@ -71,7 +71,7 @@ final class ReleaseCommand extends BaseCommand {
             paramLabel = "N",
             description = "Time limit of the whole benchmark. The minimum rounds run even if they exceed it."
                     + " Default: ${DEFAULT-VALUE}.")
-    private int minutes = 25;
+    private int minutes = 90;
 
     @Option(
             names = "--start-up",
