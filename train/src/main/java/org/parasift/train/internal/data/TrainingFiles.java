@@ -66,7 +66,7 @@ public final class TrainingFiles {
             String names = missing.entrySet().stream()
                     .map(folder -> folder.getKey() + " lacks " + String.join(", ", folder.getValue()))
                     .collect(Collectors.joining("; "));
-            throw new IOException("missing training files: " + names + " (see docs/guides/retraining.md)");
+            throw new IOException("missing training files: " + names + " (see docs/internals/retraining.md)");
         }
     }
 
