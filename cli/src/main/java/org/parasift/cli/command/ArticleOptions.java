@@ -13,7 +13,7 @@ public class ArticleOptions extends ReadingOptions {
     @Option(
             names = {"--id-column", "--id-field"},
             paramLabel = "NAME",
-            description = "Column or field identifying the record (default: id, or the file name and line number).")
+            description = "Column or field identifying the record (default: id, or the file name and record number).")
     private String id = "id";
 
     @Option(names = "--whole", description = "Treat each text as one paragraph, even if it contains line breaks.")
