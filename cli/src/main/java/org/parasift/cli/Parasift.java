@@ -27,25 +27,29 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Parses the command line, runs a command and converts failures to an {@link ExitCode}. */
 @Command(
         name = "parasift",
-        description = "Removes boilerplate from scraped news. Results go to standard output and messages to standard"
-                + " error. Use - as a file name for standard input or output.",
+        header = "Removes boilerplate from scraped news.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:success", "1:bad input or an I/O error", "2:wrong usage", "3:unusable model"},
         footer = """
 
+                Results go to standard output and messages to standard error. Use - as a file name for standard input \
+                or output.
+
                 Examples:
-                  parasift clean article.txt                 print an article without its boilerplate
-                  parasift clean articles.csv -o clean.csv   clean a table
-                  parasift classify article.txt              print a prediction for every paragraph
+                  parasift clean article.txt --any-topic     clean an article on any topic
+                  parasift clean articles.csv -o clean.csv   clean a table, filtering by topic
                   parasift train                             train on the seed articles
-                  parasift COMMAND --help                    list a command's options""")
+                  parasift classify article.txt              classify every paragraph
+                  parasift COMMAND -h                        list a command's common options
+                  parasift COMMAND --help                    list all of its options""")
 public final class Parasift {
     private Parasift() {}
 
@@ -102,6 +106,7 @@ public final class Parasift {
         program.setColorScheme(CommandLine.Help.defaultColorScheme(console.isColoured() ? Ansi.ON : Ansi.OFF));
         program.setCaseInsensitiveEnumValuesAllowed(true);
         program.setUsageHelpWidth(console.helpWidth());
+        program.setExecutionStrategy(Parasift::execute);
         program.setParameterExceptionHandler((e, given) -> usage(console, e));
         program.setExecutionExceptionHandler((e, verb, parsed) -> {
             console.counts().cancel();
@@ -112,7 +117,18 @@ public final class Parasift {
         return program;
     }
 
+    /** Runs the command or prints its help. Picocli does not record which name of the help option was used. */
+    private static int execute(ParseResult parsed) {
+        if (!parsed.expandedArgs().contains("--help")) {
+            parsed.asCommandLineList().stream()
+                    .filter(CommandLine::isUsageHelpRequested)
+                    .forEach(HelpLayout::shorten);
+        }
+        return new CommandLine.RunLast().execute(parsed);
+    }
+
     private static int nothingAsked(Console console, CommandLine program) {
+        HelpLayout.shorten(program);
         console.say(program.getUsageMessage(Ansi.OFF).replace("\r\n", "\n").stripTrailing());
         return ExitCode.WRONG_USAGE;
     }

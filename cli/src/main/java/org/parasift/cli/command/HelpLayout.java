@@ -14,7 +14,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
  * Lays out the help of a command: a short synopsis, the common options, then the others by group. Picocli's argument groups
- * cannot do this, because they also change how options are parsed and cannot span mixins. Internal to the command line.
+ * cannot do this, because they also change how options are parsed and cannot span mixins. {@link CommandGroups} lists the
+ * commands, and {@link ShortHelp} selects what {@code -h} shows. Internal to the command line.
  */
 public final class HelpLayout {
     /** The most common options, which precede a command's own. */
@@ -29,8 +30,7 @@ public final class HelpLayout {
             new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),
             new Group(
                     "Training options",
-                    "--trainer --trainer-config --recipe --vectors --compact --calibration --preset --shipped"
-                            + " --settings --print-settings --cache"),
+                    "--trainer --trainer-config --recipe --vectors --compact --calibration --preset"),
             new Group(
                     "Input options",
                     "--from --encoding --whole --na-is-label --strict --lenient --largest-record --largest-ratio"),
@@ -38,7 +38,28 @@ public final class HelpLayout {
                     "Column names",
                     "--text-column --id-column --label-column --article-column --paragraph-column --site-column --kind-column --sure-column"),
             new Group("Large inputs", "--threads --resume"),
-            new Group("General options", "--help --version"));
+            new Group("General options", "--help --version"),
+            new Group("Maintainer options", "--shipped --settings --print-settings --cache --development"));
+
+    private static final String EMPTIES =
+            "By default, articles that are not about geopolitics are emptied. Add --any-topic to keep them and remove"
+                    + " only their boilerplate.";
+
+    private static final String LABELS_AS_SPAM =
+            "The built-in model labels every paragraph as spam in articles that are not about geopolitics. Add"
+                    + " --any-topic to turn this topic filter off.";
+
+    /** What the topic filter does in each command that applies it. New users do not expect it, so the help starts with it. */
+    private static final Map<String, String> TOPIC_NOTICES = Map.of(
+            "parasift", EMPTIES,
+            "clean", EMPTIES,
+            "spark", EMPTIES,
+            "classify", LABELS_AS_SPAM,
+            "explain", LABELS_AS_SPAM,
+            "label", LABELS_AS_SPAM,
+            "evaluate", LABELS_AS_SPAM,
+            "compare", LABELS_AS_SPAM,
+            "tune", LABELS_AS_SPAM);
 
     /** The options that a command inherits from {@link ModelOption} only to explain why it refuses them. */
     private static final Map<String, List<String>> REFUSED = Map.of(
@@ -57,18 +78,31 @@ public final class HelpLayout {
         usage.sortOptions(false)
                 .abbreviateSynopsis(true)
                 .longOptionsMaxWidth(24)
-                .descriptionHeading("%n")
+                .descriptionHeading("")
                 .parameterListHeading("%nParameters:%n")
-                .commandListHeading("%nCommands:%n");
+                .commandListHeading("");
+        addTopicNotice(command.getCommandSpec());
         Map<String, CommandLine.IHelpSectionRenderer> sections = new LinkedHashMap<>(usage.sectionMap());
         sections.put(UsageMessageSpec.SECTION_KEY_HEADER, help -> "");
-        sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, HelpLayout::description);
+        sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, help -> "\n" + help.header() + help.description());
         sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpLayout::options);
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> CommandGroups.list(help, List.of()));
         usage.sectionMap(sections);
     }
 
-    private static String description(Help help) {
-        return help.description().isEmpty() ? "\n" + help.header() : help.header() + help.description();
+    /** Reduces the help of a command, once it is laid out, to what {@code -h} shows. */
+    public static void shorten(CommandLine command) {
+        ShortHelp.applyTo(command.getCommandSpec());
+    }
+
+    /** Makes the notice the first paragraph of the description, so that the manual page has it too. */
+    private static void addTopicNotice(CommandSpec command) {
+        String notice = TOPIC_NOTICES.get(command.name());
+        if (notice != null) {
+            UsageMessageSpec usage = command.usageMessage();
+            String description = String.join("%n", usage.description());
+            usage.description(description.isEmpty() ? notice : notice + "%n%n" + description);
+        }
     }
 
     private static String options(Help help) {
@@ -94,7 +128,8 @@ public final class HelpLayout {
                     .filter(common::contains)
                     .toList();
             common.removeAll(options);
-            groups.put(group.heading(), options);
+            groups.put(
+                    group.heading(), options.stream().map(HelpLayout::described).toList());
         }
         common.sort(Comparator.comparingInt(option -> {
             int place = FIRST.indexOf(option.longestName());
@@ -102,5 +137,15 @@ public final class HelpLayout {
         }));
         groups.values().removeIf(List::isEmpty);
         return groups.size() == 1 ? Map.of("Options", groups.values().iterator().next()) : groups;
+    }
+
+    /** Replaces picocli's description of the help option, which does not distinguish its two names. */
+    private static OptionSpec described(OptionSpec option) {
+        return option.usageHelp()
+                ? option.toBuilder()
+                        .names(option.names()) // the builder would show picocli's placeholders for them
+                        .description("Show a summary (-h) or the full help (--help), and exit.")
+                        .build()
+                : option;
     }
 }

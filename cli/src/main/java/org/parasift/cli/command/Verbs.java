@@ -30,10 +30,7 @@ import org.parasift.cli.output.Console;
 /** Lists and creates the commands. */
 public final class Verbs {
     /** All commands, in the order of the help. */
-    public static final List<String> NAMES =
-            List.of(("clean templates classify predict explain restore train evaluate compare tune"
-                            + " label agree adapt train-topic train-markup inspect spark bench help completion man")
-                    .split(" ", -1));
+    public static final List<String> NAMES = CommandGroups.names();
 
     /** Commands that describe other commands. */
     private static final Set<String> ABOUT_COMMANDS = Set.of("help", "completion", "man");

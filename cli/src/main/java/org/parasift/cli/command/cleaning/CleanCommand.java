@@ -44,9 +44,10 @@ import picocli.CommandLine.Option;
 
                 Examples:
                   parasift clean article.txt
-                  parasift clean articles.csv -o clean.csv --learn-templates --report removed.html
-                  parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
+                  parasift clean articles.csv -o clean.csv --any-topic --learn-templates
+                  parasift clean articles.csv -o clean.csv --report removed.html
                   parasift clean articles/ --out-dir clean/
+                  parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
                   parasift clean pages/ --markdown --out-dir clean/
                   parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
                   parasift clean article.txt --removed removed.jsonl > clean.txt

@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
 
                 Examples:
                   parasift predict texts.csv -m topics.psm -o predicted.csv
-                  parasift predict texts.csv -m topics.psm --all-probabilities -o predicted.jsonl
+                  parasift predict texts.csv -m topics.psm --all-probabilities -o scores.jsonl
                   parasift predict texts.txt --from lines -m topics.psm --to labels""")
 public final class PredictCommand extends BaseCommand {
     @Mixin

@@ -36,9 +36,11 @@ import picocli.CommandLine.Parameters;
         header = "Tests which of two models is better.",
         description = "Compares two models on labelled data that neither was trained on. A model is reported as better"
                 + " only if a paired bootstrap and a permutation test agree at the 5%% level. Both resample sites if"
-                + " the data has a site column, and articles otherwise. With --development, compares their accuracy"
-                + " and speed on the development sets of the built-in model instead.",
+                + " the data has a site column, and articles otherwise.",
         footer = """
+
+                With --development, the command compares accuracy and speed on the development sets of the built-in model \
+                instead.
 
                 Examples:
                   parasift compare built-in new.psm fresh.csv

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Prints what {@code --help} prints. */
-@Command(name = "help", description = "Prints the help for a command.", footer = """
+@Command(name = "help", description = "Prints the full help for a command.", footer = """
 
                 Examples:
                   parasift help

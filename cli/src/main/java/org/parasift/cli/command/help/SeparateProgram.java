@@ -31,7 +31,7 @@ public abstract class SeparateProgram implements Callable<Integer> {
     }
 
     /** {@code parasift bench}. */
-    @Command(name = "bench", description = "Runs benchmarks and writes reports.", footer = """
+    @Command(name = "bench", header = "Runs benchmarks and writes reports.", footer = """
 
                     ./parasift builds and runs the benchmarks as a separate program, bench/target/benchmarks.jar.
 
@@ -45,7 +45,7 @@ public abstract class SeparateProgram implements Callable<Integer> {
     }
 
     /** {@code parasift spark}. */
-    @Command(name = "spark", description = "Classifies and cleans a large corpus on Apache Spark.", footer = """
+    @Command(name = "spark", header = "Classifies and cleans a large corpus on Apache Spark.", footer = """
 
                     ./parasift builds and runs the job as a separate program, spark/target/parasift-spark.jar.
 

@@ -45,11 +45,12 @@ import picocli.CommandLine.Parameters;
                 Examples:
                   parasift train
                   parasift train articles.csv -o articles.psm --report articles.html
+                  parasift train topics.csv --label-column topic -o topics.psm
+                  parasift train tags.csv --multi-label -o tags.psm
                   parasift train articles.csv --from-scratch --held-out site -o small.psm
                   parasift train topics.csv --label-column topic --trainer 'liblinear(cost=0.5)' -o topics.psm
                   parasift train articles.csv --trainer 'liblinear(loss=logistic|svm,cost=0.3|1|3)' --trainer logistic
                   parasift train topics.csv --label-column topic --compact -o small.psm
-                  parasift train tags.csv --multi-label -o tags.psm
                   parasift train --preset news articles.csv --unlabelled crawl/ -o mine.psm
                   parasift train --shipped DIR -o news.psm
                   parasift train --shipped DIR --settings experiment.properties --cache cache/ -o experiment.psm""")
@@ -69,11 +70,10 @@ public final class TrainCommand extends BaseCommand {
             names = {"-o", "--output"},
             converter = OptionValues.ModelPath.class,
             paramLabel = "MODEL.psm",
-            description =
-                    "Model file, or - for standard output (default: model/parasift.psm, or model/news.psm with --preset"
-                            + " and --shipped). If parasift belongs to a checkout, the default is in the checkout, from any working"
-                            + " directory; otherwise it is in the working directory. The manifest and metrics are"
-                            + " written next to the model as JSON, except with --preset and --shipped.")
+            description = "Model file, or - for standard output (default: model/parasift.psm). With --preset and"
+                    + " --shipped, the default is model/news.psm. If parasift belongs to a checkout, the default is in"
+                    + " the checkout, from any working directory; otherwise it is in the working directory. The manifest"
+                    + " and metrics are written next to the model as JSON, except with --preset and --shipped.")
     private @Nullable Path output;
 
     @Mixin
