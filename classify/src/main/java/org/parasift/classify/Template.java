@@ -47,7 +47,7 @@ public record Template(
 
     /**
      * Creates a template. The site is stored in lower case, and a URL as its host without {@code www.}. A template
-     * for a web archive or redirector applies to the articles with such a URL, after the templates of their publisher.
+     * for a web archive or redirector applies to the articles with such a URL, as those of their publisher do.
      *
      * @param site the site's name or any URL on it
      * @param line an example of the line

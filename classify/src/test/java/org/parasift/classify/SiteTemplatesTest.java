@@ -64,11 +64,13 @@ class SiteTemplatesTest {
     }
 
     @Test
-    void thePublisherPrecedesTheArchiveAndTheArchivePrecedesEverySite() {
+    void keepingWinsBetweenPublisherAndArchiveAndBothPrecedeEverySite() {
         String url = "https://web.archive.org/web/2025/a.example/1";
         Template archive = learned("web.archive.org", SENTENCE, 0);
         assertThat(isRemovedAt(url, archive, Template.of("a.example", SENTENCE, Action.KEEP)))
                 .isFalse();
+        Template keep = Template.of("web.archive.org", SENTENCE, Action.KEEP);
+        assertThat(isRemovedAt(url, keep, learned("a.example", SENTENCE, 0))).isFalse();
         assertThat(isRemovedAt(url, archive, Template.of("", SENTENCE, Action.KEEP)))
                 .isTrue();
         assertThat(isRemovedAt("https://web.archive.org/", archive, Template.of("", SENTENCE, Action.KEEP)))

@@ -120,6 +120,20 @@ class TemplatesCommandTest {
         assertThat(clean.err()).doesNotContain("templates.csv");
     }
 
+    @ParameterizedTest
+    @CsvSource({"web.archive.org, keep, 12", "web.archive.org, auto, 12", "other.example, auto, 0"})
+    void aRowForAnArchiveOverridesWhatIsLearnedForItsPublishers(String site, String decision, int footers)
+            throws IOException {
+        StringBuilder records = new StringBuilder();
+        for (int i = 0; i < ARTICLES; i++) {
+            records.append(SiteSamples.record(i, "\"url\":\"https://web.archive.org/web/2025/news.example/1\","));
+        }
+        Path input = Files.writeString(root.resolve("a.jsonl"), records);
+        Path file = Files.writeString(root.resolve("templates.csv"), SiteSamples.templates(site, decision));
+        Run clean = Run.in(root, "", "clean", input, "--templates", file, "--learn-templates", "--any-topic");
+        assertThat(SiteSamples.footers(clean.out())).isEqualTo(footers);
+    }
+
     @Test
     void theSiteIsFoundInMetadataThatPandasWroteToACell() throws IOException {
         StringBuilder table = new StringBuilder("metadata,text\n");

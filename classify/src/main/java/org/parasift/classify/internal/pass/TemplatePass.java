@@ -45,7 +45,7 @@ public final class TemplatePass implements Pass {
     private final TemplateKeys visibleKeys = new TemplateKeys();
 
     /** An article with the keys of its title and its sites. */
-    private record Source(Article article, VisibleWords visible, long headline, List<Long> sites) {}
+    private record Source(Article article, VisibleWords visible, long headline, long site, long literalSite) {}
 
     public TemplatePass(TemplateIndex index, String dropLabel, TextModelScorer textScorer) {
         this.index = index;
@@ -57,13 +57,15 @@ public final class TemplatePass implements Pass {
     public void run(UnitTable table) {
         table.setSeparatedSpans(Map.of());
         Article article = table.source();
-        List<Long> sites =
-                index.sitesOf(table.settings().site(), table.settings().literalSite());
-        if (article == null || sites.isEmpty() || table.filteredTopic().status() == Topic.Status.OFF_TOPIC) {
+        long site = table.settings().site();
+        long literalSite = table.settings().literalSite();
+        if (article == null
+                || !index.covers(site, literalSite)
+                || table.filteredTopic().status() == Topic.Status.OFF_TOPIC) {
             return;
         }
         keys.open(table.settings().title());
-        Source source = new Source(article, new VisibleWords(article), keys.key(Match.WORDS), sites);
+        Source source = new Source(article, new VisibleWords(article), keys.key(Match.WORDS), site, literalSite);
         List<Span> spans = contentSpans(table, article);
         Map<Span, Unit> separated = new HashMap<>();
         for (int first = 0, end; first < spans.size(); first = end) {
@@ -152,7 +154,7 @@ public final class TemplatePass implements Pass {
         boolean allDropped = true;
         for (Span span : spans) {
             List<TemplateKeys> forms = open(source, span);
-            Template template = index.find(source.sites, forms, score(unit));
+            Template template = index.find(source.site, source.literalSite, forms, score(unit));
             if (template != null && template.action() == Action.KEEP) {
                 return template;
             }

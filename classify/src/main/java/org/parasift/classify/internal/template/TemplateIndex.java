@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
@@ -62,32 +61,30 @@ public final class TemplateIndex {
         return templates.isEmpty();
     }
 
-    /** Returns the keys of an article's sites that have templates, in order of precedence. */
-    public List<Long> sitesOf(long site, long literalSite) {
-        return Stream.of(site == EVERY_SITE ? literalSite : site, literalSite, EVERY_SITE)
-                .distinct()
-                .filter(sites::contains)
-                .toList();
+    /** Returns whether any template applies to an article with these sites. */
+    public boolean covers(long site, long literalSite) {
+        return sites.contains(site) || sites.contains(literalSite) || sites.contains(EVERY_SITE);
     }
 
     /**
-     * Returns the first template that keeps or drops a line, or null.
+     * Returns the first template that keeps or drops a line, or null. The two sites have equal rank, so keeping wins.
      *
-     * @param articleSites the result of {@link #sitesOf}
      * @param forms have the line open: its source, and its visible text if that differs
      * @param score the spam probability that the model gives the line
      */
-    public @Nullable Template find(List<Long> articleSites, List<TemplateKeys> forms, double score) {
-        for (long site : articleSites) {
-            Template template = findOn(site, forms, score);
-            if (template != null) {
-                return template;
-            }
+    public @Nullable Template find(long site, long literalSite, List<TemplateKeys> forms, double score) {
+        Template own = site == EVERY_SITE ? null : findOn(site, forms, score);
+        Template literal = literalSite == site || literalSite == EVERY_SITE ? null : findOn(literalSite, forms, score);
+        if (literal != null) {
+            return own == null ? literal : preferred(own, literal);
         }
-        return null;
+        return own != null ? own : findOn(EVERY_SITE, forms, score);
     }
 
     private @Nullable Template findOn(long site, List<TemplateKeys> forms, double score) {
+        if (!sites.contains(site)) {
+            return null;
+        }
         for (Match match : STRICTEST_FIRST) {
             Template found = null;
             for (TemplateKeys form : forms) {

@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
+import org.parasift.io.internal.template.TemplateSites;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
@@ -122,10 +124,10 @@ public final class LabelCommand extends BaseCommand {
     }
 
     private Collection<Labelling.Source> articles(Model read) throws IOException {
-        TemplateCoverage coverage = model.templateCoverage();
+        Set<String> named = new TemplateSites(read.templates()).sites();
         Function<Document.Text, String> site = read.templates().isEmpty()
                 ? Document.Text::labelledSite
-                : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(coverage.sites());
+                : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(named);
         ArticleSample articles = new ArticleSample(sample, site);
         try (Documents documents = input.open(console)) {
             UnlabelledArticles.read(console, documents, input.strict(), articles::add);
@@ -135,6 +137,7 @@ public final class LabelCommand extends BaseCommand {
                     + ", sampled at random (see --sample)");
         }
         Collection<Labelling.Source> sources = articles.sources();
+        TemplateCoverage coverage = model.templateCoverage();
         sources.forEach(source -> coverage.add(source::site));
         coverage.warn(console);
         return sources;
