@@ -13,7 +13,7 @@ import org.parasift.train.report.internal.BarChart;
 final class PairedTables {
     private static final String TARGET = String.format(Locale.ROOT, "±%.0f%%", 100 * Ratio.TARGET_HALF_WIDTH);
     private static final String HEAD = "Input | Baseline | Parasift s | Baseline s | Time ratio | Parasift peak MB"
-            + " | Baseline peak MB | Rounds | Within " + TARGET;
+            + " | Baseline peak MB | Rounds | Interval within " + TARGET;
 
     /** Explains the tables. */
     static final String TEXT = "A time ratio is Parasift's time divided by the baseline's in the same round: the"
