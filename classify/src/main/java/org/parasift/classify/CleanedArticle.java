@@ -151,6 +151,15 @@ public final class CleanedArticle {
         return cuts.size() - removedParagraphs;
     }
 
+    /** {@return the number of chars of the original text that {@link #text()} lacks, without computing reasons} */
+    public int removedCharCount() {
+        int chars = 0;
+        for (Cut cut : cuts) {
+            chars += cut.span.end() - cut.span.start();
+        }
+        return chars;
+    }
+
     /** {@return what happened to the article as a whole} */
     public Outcome outcome() {
         return outcome;

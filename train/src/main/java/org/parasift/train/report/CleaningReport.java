@@ -17,6 +17,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Template;
+import org.parasift.train.report.internal.CleaningSummary;
 import org.parasift.train.report.internal.Html;
 
 /**
@@ -32,6 +33,7 @@ public final class CleaningReport {
     private static final String OTHER = "(all others)";
     private static final String TEMPLATE_REASON = "matches a site template";
 
+    private final CleaningSummary summary = new CleaningSummary();
     private final TopicSection topic = new TopicSection();
     private final TemplateSection templates = new TemplateSection();
     private final Totals totals = new Totals();
@@ -69,7 +71,7 @@ public final class CleaningReport {
         }
 
         String fraction() {
-            return Figures.percent((double) lostChars / Math.max(1, chars));
+            return CleaningSummary.percent(lostChars, chars);
         }
 
         List<String> row(String name) {
@@ -93,6 +95,7 @@ public final class CleaningReport {
      * @param url the article's address; the page links to it only if it starts with {@code http://} or {@code https://}
      */
     public void add(ReportedArticle reported, List<Template> removing, String url) {
+        summary.add(reported.cleaned());
         topic.add(reported, url);
         removing.forEach(templates::add);
         CleanedArticle article = reported.anyTopic();
@@ -176,8 +179,11 @@ public final class CleaningReport {
         List<View> frequent = top(lines, count -> count).stream()
                 .map(line -> View.of("text", line.getKey()).and("count", Figures.count(line.getValue())))
                 .toList();
-        View longest = emptied.view("Longest articles removed entirely as boilerplate");
-        return View.of("total", Figures.count(totals.articles, "article"))
+        View most = shortened.view("Articles with the most boilerplate").and("anchor", "shortened");
+        View longest =
+                emptied.view("Longest articles removed entirely as boilerplate").and("anchor", "emptied");
+        return View.of("summary", summaryView())
+                .and("total", Figures.count(totals.articles, "article"))
                 .unlessZero("offTopic", totals.offTopic)
                 .and("removed", Figures.count(totals.removed))
                 .and("paragraphs", Figures.count(totals.paragraphs, "paragraph"))
@@ -190,7 +196,14 @@ public final class CleaningReport {
                 .and("templates", templates.view())
                 .and("lines", frequent)
                 .unlessZero("undercount", undercount)
-                .and("groups", List.of(shortened.view("Articles with the most boilerplate"), longest));
+                .and("groups", List.of(most, longest));
+    }
+
+    private View summaryView() {
+        return View.of("read", summary.read())
+                .and("removedFromAll", summary.removed())
+                .and("removedFromKept", summary.removedFromKept())
+                .unlessZero("partlyDropped", totals.offTopic - summary.dropped(), "kept article");
     }
 
     private static String tracked(Map<String, ?> counts, String name) {

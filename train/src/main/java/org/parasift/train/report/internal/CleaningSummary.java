@@ -1,0 +1,89 @@
+package org.parasift.train.report.internal;
+
+import java.util.Optional;
+import org.parasift.classify.CleanedArticle;
+
+/**
+ * Counts and words what a cleaning run did, for both the end of the command and the top of its report. Not thread-safe.
+ *
+ * <p>Numbers are formatted without {@link java.util.Formatter}, which a short run would otherwise have to load.
+ */
+public final class CleaningSummary {
+    private final Counts all = new Counts();
+    private final Counts kept = new Counts();
+
+    private static final class Counts {
+        long articles;
+        long paragraphs;
+        long chars;
+        long removedParagraphs;
+        long removedSegments;
+        long removedChars;
+
+        void add(CleanedArticle article) {
+            articles++;
+            paragraphs += article.verdicts().size();
+            chars += article.original().text().length();
+            removedParagraphs += article.removedCount();
+            removedSegments += article.removedSegmentCount();
+            removedChars += article.removedCharCount();
+        }
+
+        String removed() {
+            return grouped(removedParagraphs) + " of " + count(paragraphs, "paragraph")
+                    + (removedSegments == 0 ? "" : " and " + count(removedSegments, "segment"))
+                    + " (" + percent(removedChars, chars) + " of the text)";
+        }
+    }
+
+    /** Counts an article. It is kept unless it was {@linkplain CleanedArticle#isDroppedAsOffTopic dropped as off-topic}. */
+    public void add(CleanedArticle article) {
+        all.add(article);
+        if (!article.isDroppedAsOffTopic()) {
+            kept.add(article);
+        }
+    }
+
+    public boolean isEmpty() {
+        return all.articles == 0;
+    }
+
+    /** Returns the number of articles that were dropped as off-topic. */
+    public long dropped() {
+        return all.articles - kept.articles;
+    }
+
+    /** Describes the articles: {@code 3 articles: kept 2, dropped 1 as off-topic}. */
+    public String read() {
+        return count(all.articles, "article") + ": kept " + grouped(kept.articles) + ", dropped " + grouped(dropped())
+                + " as off-topic";
+    }
+
+    /** Describes all removed text, including that of dropped articles: {@code 6 of 12 paragraphs (39.5% of the text)}. */
+    public String removed() {
+        return all.removed();
+    }
+
+    /** Describes the text removed from the kept articles; empty if all or none were kept. */
+    public Optional<String> removedFromKept() {
+        return kept.articles == 0 || dropped() == 0 ? Optional.empty() : Optional.of(kept.removed());
+    }
+
+    /** Formats a part of a whole as a percentage with one decimal, rounding half up. */
+    public static String percent(long part, long whole) {
+        long tenths = whole == 0 ? 0 : (1000 * part + whole / 2) / whole;
+        return (tenths / 10) + "." + (tenths % 10) + "%";
+    }
+
+    private static String count(long number, String noun) {
+        return grouped(number) + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    private static String grouped(long number) {
+        StringBuilder digits = new StringBuilder(Long.toString(number));
+        for (int at = digits.length() - 3; at > 0; at -= 3) {
+            digits.insert(at, ',');
+        }
+        return digits.toString();
+    }
+}
