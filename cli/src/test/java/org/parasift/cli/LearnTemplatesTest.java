@@ -38,7 +38,7 @@ class LearnTemplatesTest {
         Run one = Run.in(root, "", "clean", input, "--to=csv", "--learn-templates");
         assertThat(footers(one.out())).isOne();
         assertThat(one.out()).isEqualTo(two.out());
-        assertThat(one.err()).contains("templates removed 12 lines", "13 records");
+        assertThat(one.err()).contains("templates removed 12 lines", "read      13 articles");
     }
 
     @Test

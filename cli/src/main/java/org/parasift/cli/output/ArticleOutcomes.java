@@ -41,6 +41,7 @@ public final class ArticleOutcomes {
     private long mostlyDropped;
     private long offTopic;
     private long offTopicDropped;
+    private long offTopicEmptied;
     private long resumed;
     private long whole;
     private long otherLanguage;
@@ -81,6 +82,7 @@ public final class ArticleOutcomes {
         }
         boolean dropped = article.isDroppedAsOffTopic();
         offTopicDropped += dropped ? 1 : 0;
+        offTopicEmptied += dropped && article.outcome() == org.parasift.classify.Outcome.EMPTIED ? 1 : 0;
         offTopic += dropped || article.topic().orElse(Topic.NOT_CHECKED).status() == Topic.Status.OFF_TOPIC ? 1 : 0;
     }
 
@@ -127,7 +129,8 @@ public final class ArticleOutcomes {
         }
     }
 
-    private String resumeNote() {
+    /** Returns the words to append to a count that lacks the records of an interrupted run, or an empty string. */
+    public synchronized String resumeNote() {
         return resumed > 0 ? ", excluding the interrupted run" : "";
     }
 
@@ -150,8 +153,9 @@ public final class ArticleOutcomes {
      */
     public synchronized void tell(Console console, Model model, boolean skipped) {
         tellSegments(console);
-        tell(console);
-        if (offTopic > 0 && (model.judgesSubject() || (skipped && offTopicDropped > 0))) {
+        boolean tellsOffTopic = offTopic > 0 && (model.judgesSubject() || (skipped && offTopicDropped > 0));
+        tellLosses(console, tellsOffTopic ? emptied - offTopicEmptied : emptied);
+        if (tellsOffTopic) {
             long kept = offTopic - offTopicDropped;
             String about = model.topicModel()
                     .filter(topic -> model.judgesSubject()) // a disabled filter may be for another topic
@@ -180,6 +184,11 @@ public final class ArticleOutcomes {
 
     /** Reports how many articles lost most of their text. */
     public synchronized void tell(Console console) {
+        tellLosses(console, emptied);
+    }
+
+    /** Reports the losses, given the number of emptied articles that no other message counts. */
+    private void tellLosses(Console console, long empty) {
         tellLanguages(console);
         if (errorPages > 0) {
             console.complain("removed " + Figures.count(errorPages, "error, bot-check or region-block page"));
@@ -187,9 +196,9 @@ public final class ArticleOutcomes {
         if (whole > 0) {
             console.complain(Figures.count(whole, "article") + " kept whole: less than --keep-at-least would remain");
         }
-        if (emptied + mostlyDropped > 0) {
-            console.complain(Figures.count(emptied + mostlyDropped, "article") + " lost more than half of the text ("
-                    + Figures.grouped(emptied) + " emptied)");
+        if (empty + mostlyDropped > 0) {
+            console.complain(Figures.count(empty + mostlyDropped, "article") + " lost more than half of the text ("
+                    + Figures.grouped(empty) + " emptied)");
         }
     }
 }

@@ -24,6 +24,7 @@ import org.parasift.io.internal.template.TemplateOverrides;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.CleaningReport;
+import org.parasift.train.report.internal.CleaningSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -129,9 +130,13 @@ public final class CleanCommand extends ArticleCommand {
     /** Explains why the model can only classify, or is empty. */
     private String cannotClean = "";
 
-    private @Nullable CleaningReport summary;
+    private final CleaningSummary summary = new CleaningSummary();
+    private @Nullable CleaningReport page;
     private @Nullable Rejects rejects;
     private boolean replacedInput;
+
+    /** Describes the layout and speed of the finished run; null if it needs no summary. */
+    private @Nullable String runDetails;
 
     /** The files of the output folder to replace once the log and the rejects are complete. */
     private @Nullable ReplacementPlan plan;
@@ -185,7 +190,7 @@ public final class CleanCommand extends ArticleCommand {
         cleaner = cleaner.keepAtLeast(least == null ? 0 : least);
         Model read = classifier.model();
         checkModel(read);
-        summary = report.isWanted() ? new CleaningReport() : null;
+        page = report.isWanted() ? new CleaningReport() : null;
         try (InputReadings readings =
                 learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
             write(readings);
@@ -198,9 +203,12 @@ public final class CleanCommand extends ArticleCommand {
             outcomes.tellTemplates(console);
         }
         outcomes.tell(console, read, skipOffTopic);
-        if (summary != null) {
+        if (page != null) {
             boolean piped = !writesFiles() || input.names().contains("-");
-            report.write(console, summary, read, Rerun.of(spec, replacedInput, piped));
+            report.write(console, page, read, Rerun.of(spec, replacedInput, piped));
+        }
+        if (runDetails != null) {
+            tellSummary(runDetails);
         }
     }
 
@@ -364,7 +372,11 @@ public final class CleanCommand extends ArticleCommand {
         scanColumns(readings, records);
         DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
         exitCode = sink.fill(run);
-        run.sum();
+        boolean formatChosen = spec.commandLine().getParseResult().hasMatchedOption("--to");
+        if (own == null && !formatChosen && sink.hasReadTable()) {
+            console.complain("the table was written as plain text; to keep its rows and columns, use --to csv");
+        }
+        finished(run);
     }
 
     private void toFolder(InputReadings readings, @Nullable OutputFiles files, FolderTarget into, String command)
@@ -375,7 +387,35 @@ public final class CleanCommand extends ArticleCommand {
             exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans(files), run).fill(console);
             plan = staged.prepare();
             replacedInput |= into.replacesInput();
+            finished(run);
+        }
+    }
+
+    /** Decides whether the command ends with a summary. A client's requests are not all articles, so they are only counted. */
+    private void finished(DocumentRun run) {
+        if (requestField != null) {
             run.sum();
+        } else if (run.needsSummary() || page != null) {
+            runDetails = run.details();
+        }
+    }
+
+    /** Prints what the report opens with. The count of all records follows only if the summary lacks some. */
+    private void tellSummary(String details) {
+        if (!details.isEmpty()) {
+            console.say("input     " + details);
+        }
+        String resumeNote = outcomes.resumeNote();
+        if (!resumeNote.isEmpty()) {
+            console.counts().tell("");
+        }
+        console.say("read      " + summary.read() + resumeNote);
+        if (!summary.isEmpty()) {
+            console.say("removed   " + summary.removed());
+        }
+        Optional<String> fromKept = summary.removedFromKept();
+        if (fromKept.isPresent()) {
+            console.say("          from the kept articles: " + fromKept.get());
         }
     }
 
@@ -384,7 +424,7 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private RecordCleaner recordCleaner() {
-        CleaningTally tally = new CleaningTally(cleaner, outcomes, rejects, guard, summary, usesTemplates());
+        CleaningTally tally = new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates());
         ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(
                 cleaner, input, detailedRecords(), tally, requestField, batches, cannotClean, removed != null);

@@ -11,6 +11,7 @@ import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.io.document.Document;
 import org.parasift.train.report.CleaningReport;
 import org.parasift.train.report.ReportedArticle;
+import org.parasift.train.report.internal.CleaningSummary;
 
 /**
  * Adds each record of {@code clean} to the summary, the rejects and the report.
@@ -22,6 +23,7 @@ import org.parasift.train.report.ReportedArticle;
 record CleaningTally(
         ArticleCleaner cleaner,
         ArticleOutcomes outcomes,
+        CleaningSummary summary,
         @Nullable Rejects rejects,
         OverwriteGuard guard,
         @Nullable CleaningReport report,
@@ -41,11 +43,6 @@ record CleaningTally(
             return;
         }
         CleanedArticle result = cleaned.result();
-        if (result == null) {
-            outcomes.countResumed();
-        } else {
-            outcomes.count(result);
-        }
         if (rejects != null && result == null) {
             rejects.skip(text);
         } else if (rejects != null && result != null) {
@@ -55,7 +52,17 @@ record CleaningTally(
             Reported reported =
                     Objects.requireNonNullElseGet(cleaned.reported(), () -> reported(text, text.clean(cleaner)));
             report.add(reported.article(), reported.templates(), reported.url());
+            count(reported.article().cleaned()); // also after an interruption, so that the counts agree with the report
+        } else if (result != null) {
+            count(result);
+        } else {
+            outcomes.countResumed();
         }
+    }
+
+    private void count(CleanedArticle article) {
+        outcomes.count(article);
+        summary.add(article);
     }
 
     /** Saves an article that could not be cleaned with the rejects, because it may be in no other output. */

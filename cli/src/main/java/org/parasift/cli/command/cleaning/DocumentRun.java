@@ -149,15 +149,28 @@ final class DocumentRun {
 
     /** Enables the final summary of count, layout and speed, printed if there are several records. */
     void sum() {
-        if (records < 2 && !console.isTalkOnTerminal()) {
-            return;
+        if (needsSummary()) {
+            String details = details();
+            console.counts().tell(details.isEmpty() ? "" : "; " + details);
         }
-        StringJoiner found = new StringJoiner(", ", "; plain text with ", "").setEmptyValue("");
+    }
+
+    /** Returns false for a single record away from a terminal, so that a script's loop over files stays quiet. */
+    boolean needsSummary() {
+        return records > 1 || console.isTalkOnTerminal();
+    }
+
+    /** Describes the layout of plain text and the speed of a long run; empty if there is neither. */
+    String details() {
+        StringJoiner found = new StringJoiner(", ", "plain text with ", "").setEmptyValue("");
         layouts.forEach((layout, count) ->
                 found.add(layout.words() + (layouts.size() > 1 ? " " + Figures.grouped(count) : "")));
         double seconds = progress.seconds();
-        String speed = "; " + progress.rate(records - before) + " for " + ProgressBar.clockTime(seconds);
-        console.counts().tell(found + (seconds < 2 ? "" : speed));
+        if (seconds < 2) {
+            return found.toString();
+        }
+        return found + (layouts.isEmpty() ? "" : "; ") + progress.rate(records - before) + " for "
+                + ProgressBar.clockTime(seconds);
     }
 
     private <R> void skip(InputReadings.Reading documents, Sink<R> sink) throws IOException {
