@@ -103,6 +103,11 @@ public final class Console {
         return terminal.err();
     }
 
+    /** Returns whether standard output is a terminal. */
+    public boolean isOutputOnTerminal() {
+        return terminal.out();
+    }
+
     /** Returns whether results on standard output may be coloured. */
     public boolean isColoured() {
         return colours && terminal.out();

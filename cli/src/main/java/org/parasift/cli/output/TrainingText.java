@@ -113,7 +113,7 @@ public final class TrainingText {
         if (toFile) {
             text.append("          " + near(result.manifestFile()) + "\n");
             text.append("          " + near(result.metricsFile()) + "\n");
-            text.append(nextCommand(commandFor(result), result.modelFile()));
+            text.append(nextCommand(result));
         }
         return text.toString();
     }
@@ -126,8 +126,13 @@ public final class TrainingText {
         return result.model().labels().contains(result.model().policy().dropLabel()) ? "clean" : "classify";
     }
 
+    /** Returns the line that suggests how to use the model of a run. */
+    public static String nextCommand(TrainRun.Result result) {
+        return nextCommand(commandFor(result), result.modelFile());
+    }
+
     /** Returns the line that suggests how to use a model. */
-    static String nextCommand(String command, Path model) {
+    public static String nextCommand(String command, Path model) {
         return "use it    parasift " + command + " FILE -m "
                 + ShellWords.line(List.of(near(model).toString())) + "\n";
     }

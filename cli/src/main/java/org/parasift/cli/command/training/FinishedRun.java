@@ -3,6 +3,7 @@ package org.parasift.cli.command.training;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.cli.output.Console;
+import org.parasift.cli.output.TrainingText;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
@@ -19,6 +20,13 @@ import org.parasift.train.report.Report;
  */
 record FinishedRun(
         TrainRun.Result result, String summary, LearningCurve.Learner learner, Optional<ModelSelection> selection) {
+    Headline headline(boolean toFile) {
+        String scores = selection.isPresent()
+                ? Headline.scores(selection.get())
+                : Headline.scores(result.evaluation().scores());
+        return new Headline(scores, result.warnings(), toFile ? TrainingText.nextCommand(result) : "");
+    }
+
     /** Computes the learning curve, unless the base model was trained on all articles. */
     Optional<LearningCurve> learningCurve(Console console, TrainRun.Settings settings) {
         if (result.evaluation().onTrainingData()) {

@@ -8,6 +8,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ProgressBar;
+import org.parasift.cli.output.TrainingText;
 import org.parasift.train.Choice;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -53,12 +54,12 @@ final class MultiLabelTraining {
     static void run(Console console, MultiLabelCorpus corpus, List<Choice.Candidate> candidates, long seed, Path output)
             throws IOException {
         if (!OptionValues.isDash(output)) {
-            console.describe(MultiLabelText.of(train(console, corpus, candidates, seed, output), corpus, true), false);
+            describe(console, train(console, corpus, candidates, seed, output), corpus, true);
             return;
         }
         try (TemporaryModel file = TemporaryModel.create()) {
             MultiLabelRun.Result result = train(console, corpus, candidates, seed, file.path());
-            console.describe(MultiLabelText.of(result, corpus, false), true);
+            describe(console, result, corpus, false);
             console.out().write(Files.readAllBytes(file.path()));
             console.out().flush();
         }
@@ -74,5 +75,13 @@ final class MultiLabelTraining {
                 }
             });
         }
+    }
+
+    private static void describe(Console console, MultiLabelRun.Result result, MultiLabelCorpus corpus, boolean toFile)
+            throws IOException {
+        String next =
+                toFile ? TrainingText.nextCommand("predict", result.files().get(0)) : "";
+        new Headline(Headline.scores(result.chosen().scores()), result.warnings(), next)
+                .print(console, MultiLabelText.of(result, corpus, toFile), !toFile);
     }
 }

@@ -15,6 +15,7 @@ import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ScoreTable;
+import org.parasift.cli.output.TrainingText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TooFewRowsException;
@@ -37,11 +38,13 @@ record NewsTraining(Console console, Path output) {
             text.append("held out  by " + part.name() + ", including labelled and unlabelled near-duplicates\n\n"
                     + ScoreTable.of(part.evaluation()) + "\n");
         }
-        if (result.parts().size() == 1) {
-            text.append("warning   too few sites to cross-validate by site; expect lower scores on unseen sites\n");
-        }
+        List<String> warnings = result.parts().size() == 1
+                ? List.of("too few sites to cross-validate by site; expect lower scores on unseen sites")
+                : List.of();
+        warnings.forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append(ModelOption.writeAndDescribe(console, result.model(), output));
-        console.describe(text, OptionValues.isDash(output));
+        NewsPreset.Part strictest = result.parts().get(result.parts().size() - 1);
+        describe(Headline.scores(strictest.evaluation().scores()) + " by " + strictest.name(), warnings, text);
     }
 
     /** Implements {@code --shipped}: rebuilds the built-in model and compares the result with the one in this build. */
@@ -56,7 +59,13 @@ record NewsTraining(Console console, Path output) {
                     .causedBy(e);
         }
         String wrote = ModelOption.writeAndDescribe(console, model, output);
-        console.describe(wrote + "built in  " + comparison(model) + "\n", OptionValues.isDash(output));
+        describe("rebuilt the built-in model", List.of(), wrote + "built in  " + comparison(model) + "\n");
+    }
+
+    private void describe(String result, List<String> warnings, CharSequence details) throws IOException {
+        boolean toFile = !OptionValues.isDash(output);
+        new Headline(result, warnings, toFile ? TrainingText.nextCommand("clean", output) : "")
+                .print(console, details, !toFile);
     }
 
     private Path labelFolder() throws IOException {

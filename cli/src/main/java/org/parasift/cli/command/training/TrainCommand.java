@@ -305,7 +305,7 @@ public final class TrainCommand extends BaseCommand {
                     ? training.fineTune(console, base)
                     : training.fromScratch(candidates, vectors.read(console, corpus.articles()));
         }
-        console.describe(run.summary(), !toFile || report.instead());
+        run.headline(toFile).print(console, run.summary(), !toFile || report.instead());
         if (report.isWanted()) {
             Optional<LearningCurve> curve = noLearningCurve ? Optional.empty() : run.learningCurve(console, settings);
             report.write(console, run.report(findings, curve, ReportOption.command(spec)));

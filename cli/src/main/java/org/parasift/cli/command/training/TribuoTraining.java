@@ -49,7 +49,9 @@ final class TribuoTraining {
         try (ProgressBar progress = new ProgressBar(console, false)) {
             result = TribuoRun.run(corpus, settings, (what, done, of) -> progress.step((double) done / of, what));
         }
-        console.describe(summary(corpus, settings, result), false);
+        String next = "use it    load " + result.files().get(0) + " with Tribuo's Model.deserializeFromFile\n";
+        new Headline(Headline.scores(result.evaluation().scores()), result.warnings(), next)
+                .print(console, summary(corpus, settings, result), false);
     }
 
     private static String summary(Corpus corpus, TrainRun.Settings settings, TribuoRun.Result result) {
