@@ -17,10 +17,9 @@ VERBS = (PROJECT / "cli/src/main/java/org/parasift/cli/command/Verbs.java").read
 COMMANDS = re.findall(r'case "([\w-]+)" -> new ', VERBS)
 VARIABLES = ("PARASIFT_JAVA_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 
-# The intended differences.
-# The batch file does not detect short runs. It also keeps no class archive, and nor do the others for the fake Java.
 QUICK = "-XX:TieredStopAtLevel=1"
-SHORT_RUN = {QUICK, "-XX:MaxNewSize=32m", "-Xlog:gc+ergo=off"}
+
+# The intended differences.
 # These protect the Python client's pipes and files, on any JVM.
 PYTHON_ONLY = {
     "-XX:+IgnoreUnrecognizedVMOptions",
@@ -80,6 +79,8 @@ def test_the_same_user_options_replace_the_default_collector(
     [
         (["small.jsonl"], True),
         (["a name with spaces.txt", "--any-topic"], True),
+        (["copy(1).txt"], True),
+        (["R&D (old)"], True),
         (["link.jsonl"], True),
         (["small.jsonl", "-o", "large.jsonl"], True),
         (["small.jsonl", "-m", "large.jsonl"], True),
@@ -102,6 +103,8 @@ def test_the_size_of_the_input_selects_the_compiler(arguments, is_short, tmp_pat
     megabytes = {
         "small.jsonl": 31,
         "a name with spaces.txt": 1,
+        "copy(1).txt": 1,
+        "R&D (old)/a.txt": 1,
         "large.jsonl": 32,
         "small.jsonl.gz": 7,
         "medium.JSONL.GZ": 8,
@@ -120,6 +123,17 @@ def test_the_size_of_the_input_selects_the_compiler(arguments, is_short, tmp_pat
     expected = shell_options("clean", arguments)
     assert (QUICK in expected) == is_short
     assert python_options("clean", arguments) - PYTHON_ONLY == expected
+    if os.environ.get("PARASIFT_WINE") and arguments != ["pipe"]:  # a Windows folder cannot hold a pipe
+        assert is_small_on_windows(arguments) == is_short
+
+
+def is_small_on_windows(arguments: list[str]) -> bool:
+    """Runs the batch file that measures the input, with the Wine program that PARASIFT_WINE names."""
+    script = "Z:" + str(PROJECT / "dist/src/main/lib/small-input.cmd").replace("/", "\\")
+    environment = os.environ | {"PARASIFT_ARGUMENTS": subprocess.list2cmdline(["clean", *arguments])}
+    run = subprocess.run([os.environ["PARASIFT_WINE"], "cmd", "/c", script], env=environment, capture_output=True)
+    assert not run.stdout
+    return run.returncode == 0
 
 
 def test_standard_input_is_small_only_if_it_is_a_small_file(tmp_path) -> None:
@@ -148,13 +162,18 @@ def test_the_users_options_win(variable, option, arguments, omitted, monkeypatch
     monkeypatch.setenv(variable, option)
     expected = shell_options("clean", arguments)
     assert omitted not in expected
+    assert omitted not in windows_options("clean", has_small_input=arguments == [__file__])
     assert python_options("clean", arguments) - PYTHON_ONLY == expected
+
+
+def test_windows_has_the_same_options_for_small_input() -> None:
+    assert windows_options("clean", has_small_input=True) == shell_options("clean", [__file__])
 
 
 def assert_same_options(command: str) -> None:
     expected = shell_options(command)
     assert python_options(command) - PYTHON_ONLY == expected
-    assert windows_options(command) == expected - LINUX_ONLY - (SHORT_RUN if QUICK in expected else set())
+    assert windows_options(command) == expected - LINUX_ONLY
 
 
 def shell_command(command: str, arguments: list[str]) -> list[str]:
@@ -171,13 +190,16 @@ def python_options(command: str, arguments=("/dev/null",)) -> set[str]:
     return jvm_options([word.replace("=off:stderr", "=off") for word in _java.command([command, *arguments])])
 
 
-def windows_options(command: str) -> set[str]:
+def windows_options(command: str, has_small_input: bool = False) -> set[str]:
     """Evaluates the batch file, which cannot run here. A statement of another form fails the test."""
     script = (PROJECT / "dist/src/main/bin/parasift.cmd").read_text(encoding="utf-8")
     *statements, launch = script.replace("do (\n", "do (").replace("\n)", ")").splitlines()
     variables = {name: os.environ[name] for name in VARIABLES if name in os.environ}
     for statement in statements:
-        if re.match(r"@echo off|rem |setlocal", statement):
+        # The fake Java has no version, so no launcher keeps a class cache for it.
+        if re.match(r"@echo off|rem |setlocal|.* set PARASIFT_ARGUMENTS=%\*$|.*class-cache\.cmd", statement):
+            continue
+        if "small-input.cmd" in statement and not has_small_input:
             continue
         assignment = re.fullmatch(r'(.*)set "(\w+)=([^"]*)"\)?', statement)
         assert assignment, statement
@@ -189,8 +211,12 @@ def windows_options(command: str) -> set[str]:
 
 def holds(condition: str, command: str, variables: dict[str, str]) -> bool:
     """Evaluates the part of a batch statement that precedes its assignment."""
-    if match := re.fullmatch(r'if defined (\w+) if "%~1"=="(\w+)" ', condition):
-        return bool(variables.get(match[1])) and command == match[2]
+    if match := re.fullmatch(r"if defined (\w+) (if .*)", condition):
+        return bool(variables.get(match[1])) and holds(match[2], command, variables)
+    if match := re.fullmatch(r'if "%~1"=="(\w+)" ', condition):
+        return command == match[1]
+    if match := re.fullmatch(r'if "%RUN%"=="(\w+)" (call .*small-input\.cmd" && )?', condition):
+        return variables["RUN"] == match[1]
     if match := re.fullmatch(r'for %%C in \((.*)\) do if "%~1"=="%%C" ', condition):
         return command in match[1].split()
     if match := re.fullmatch(r'for %%V in \((.*)\) do .* findstr /l "(.*)" >nul && ', condition):

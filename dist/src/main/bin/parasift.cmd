@@ -10,10 +10,29 @@ set "COLLECTOR=-XX:+UseSerialGC"
 for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do (
     if defined %%V set %%V| findstr /l "+UseG1GC +UseParallelGC +UseZGC +UseShenandoahGC +UseEpsilonGC +AggressiveHeap XX:VMOptionsFile XX:Flags @" >nul && set "COLLECTOR="
 )
-rem Keeps the heap small during training; see lib/start.sh.
+rem The kind of run selects the heap and compiler options; see lib/start.sh.
+set "RUN="
+for %%C in (help man completion -h --help -V --version) do if "%~1"=="%%C" set "RUN=short"
+for %%C in (classify clean explain predict templates) do if "%~1"=="%%C" set "RUN=long"
+if "%RUN%"=="long" set PARASIFT_ARGUMENTS=%*
+if "%RUN%"=="long" call "%HOME%\lib\small-input.cmd" && set "RUN=short"
 set "HEAP="
+if defined COLLECTOR if "%RUN%"=="short" set "HEAP=-XX:MaxNewSize=32m -Xlog:gc+ergo=off"
 if defined COLLECTOR if "%~1"=="train" set "HEAP=-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off"
-rem Shortens compilation; see lib/start.sh.
+for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do (
+    if defined %%V set %%V| findstr /l "NewRatio MaxNewSize MinHeapFreeRatio PretenureSizeThreshold" >nul && set "HEAP="
+)
 set "COMPILER="
-for %%C in (classify clean explain predict templates) do if "%~1"=="%%C" set "COMPILER=-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:-UseProfiledLoopPredicate -XX:Tier4BackEdgeThreshold=1000000"
-"%JAVA%" %COMPILER% %COLLECTOR% %HEAP% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*
+if "%RUN%"=="short" set "COMPILER=-XX:TieredStopAtLevel=1"
+if "%RUN%"=="long" set "COMPILER=-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000 -XX:-UseProfiledLoopPredicate -XX:Tier4BackEdgeThreshold=1000000"
+for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do (
+    if defined %%V set %%V| findstr /l "XX:Tier TieredCompilation CompilationMode Xint Xcomp Inline LoopPredicate" >nul && set "COMPILER="
+)
+rem Java refuses to start with conflicting options for class data sharing.
+set "USE_CACHE=yes"
+for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do (
+    if defined %%V set %%V| findstr /l "Xshare Shared ArchiveClasses ClassList AOT XX:VMOptionsFile XX:Flags @" >nul && set "USE_CACHE="
+)
+set "CLASSES="
+if defined USE_CACHE call "%HOME%\lib\class-cache.cmd"
+"%JAVA%" %COMPILER% %COLLECTOR% %HEAP% %CLASSES% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*

@@ -1,5 +1,5 @@
 # Functions that start the program. The launchers of the checkout and of the distribution both source this file.
-# The Python package repeats its JVM options, and bin/parasift.cmd those for large input;
+# The Python package and bin/parasift.cmd repeat its JVM options;
 # python/tests/test_launchers.py compares the three.
 #
 #   JAVA_HOME           the Java installation (default: the java on the PATH)
