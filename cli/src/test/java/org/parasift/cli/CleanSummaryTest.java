@@ -47,8 +47,10 @@ class CleanSummaryTest {
 
     @Test
     void aSingleArticleIsSummarizedOnATerminalOrWithAReport() {
-        String summary = "read      1 article: kept 1, dropped 0 as off-topic\n"
-                + "removed   0 of 3 paragraphs (0.0% of the text)\n";
+        String summary = """
+                read      1 article: kept 1, dropped 0 as off-topic
+                removed   0 of 3 paragraphs (0.0% of the text)
+                """;
         assertThat(clean(TALKS).err()).isEmpty();
         assertThat(clean(TALKS, "--report", report()).err()).endsWith(summary);
         assertThat(Run.on(new Console.Terminal(false, true), root, TALKS, "clean", "-")
