@@ -197,9 +197,9 @@ def windows_options(command: str, has_small_input: bool = False) -> set[str]:
     variables = {name: os.environ[name] for name in VARIABLES if name in os.environ}
     for statement in statements:
         # The fake Java has no version, so no launcher keeps a class cache for it.
-        if re.match(r"@echo off|rem |setlocal|.* set PARASIFT_ARGUMENTS=%\*$|.*class-cache\.cmd", statement):
+        if re.match(r"@echo off|rem |setlocal|.* set PARASIFT_ARGUMENTS=%\*$|.* call ", statement):
             continue
-        if "small-input.cmd" in statement and not has_small_input:
+        if "if not errorlevel 1" in statement and not has_small_input:  # the result of small-input.cmd
             continue
         assignment = re.fullmatch(r'(.*)set "(\w+)=([^"]*)"\)?', statement)
         assert assignment, statement
@@ -215,7 +215,7 @@ def holds(condition: str, command: str, variables: dict[str, str]) -> bool:
         return bool(variables.get(match[1])) and holds(match[2], command, variables)
     if match := re.fullmatch(r'if "%~1"=="(\w+)" ', condition):
         return command == match[1]
-    if match := re.fullmatch(r'if "%RUN%"=="(\w+)" (call .*small-input\.cmd" && )?', condition):
+    if match := re.fullmatch(r'if "%RUN%"=="(\w+)" (if not errorlevel 1 )?', condition):
         return variables["RUN"] == match[1]
     if match := re.fullmatch(r'for %%C in \((.*)\) do if "%~1"=="%%C" ', condition):
         return command in match[1].split()
