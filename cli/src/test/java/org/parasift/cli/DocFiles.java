@@ -96,6 +96,7 @@ final class DocFiles {
             }
         }
         Files.writeString(here.resolve("experiment.properties"), "second-stage.boilerplate.rounds = 150\n");
+        Files.copy(here.resolve("article.txt"), here.resolve("news.txt"), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
