@@ -86,6 +86,7 @@ def test_the_same_user_options_replace_the_default_collector(
         (["small.jsonl", "-m", "large.jsonl"], True),
         (["few"], True),
         (["small.jsonl.gz"], True),
+        (["small.jsonl", "--drop", "Yahoo! News", "--report", "C:R&D report.html"], True),
         (["large.jsonl"], False),
         (["small.jsonl", "few"], False),
         (["medium.JSONL.GZ"], False),
@@ -213,7 +214,7 @@ def holds(condition: str, command: str, variables: dict[str, str]) -> bool:
     """Evaluates the part of a batch statement that precedes its assignment."""
     if match := re.fullmatch(r"if defined (\w+) (if .*)", condition):
         return bool(variables.get(match[1])) and holds(match[2], command, variables)
-    if match := re.fullmatch(r'if "%~1"=="(\w+)" ', condition):
+    if match := re.fullmatch(r'if "%~1"=="(\w*)" ', condition):
         return command == match[1]
     if match := re.fullmatch(r'if "%RUN%"=="(\w+)" (if not errorlevel 1 )?', condition):
         return variables["RUN"] == match[1]

@@ -12,6 +12,7 @@ for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAV
 )
 rem The kind of run selects the heap and compiler options; see lib/start.sh.
 set "RUN="
+if "%~1"=="" set "RUN=short"
 for %%C in (help man completion -h --help -V --version) do if "%~1"=="%%C" set "RUN=short"
 for %%C in (classify clean explain predict templates) do if "%~1"=="%%C" set "RUN=long"
 if "%RUN%"=="long" set PARASIFT_ARGUMENTS=%*

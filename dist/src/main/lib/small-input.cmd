@@ -1,12 +1,15 @@
 @echo off
 rem Succeeds if the command line in PARASIFT_ARGUMENTS names input, and it is under 32 MB; see has_small_input in start.sh.
 rem Standard input counts as large, because a batch file cannot tell a file from a pipe.
+setlocal disabledelayedexpansion
+rem A closing parenthesis in a file name would end the list.
+set WORDS=%PARASIFT_ARGUMENTS:)=#CLOSE#%
+rem Delayed expansion would delete the text after an exclamation mark, including quotes. A wildcard still finds the file.
+set WORDS=%WORDS:!=?%
 setlocal enabledelayedexpansion
 set "LIMIT=33554432"
 set "TOTAL=0"
 set "SKIP=the command"
-rem A closing parenthesis in a file name would end the list.
-set WORDS=%PARASIFT_ARGUMENTS:)=#CLOSE#%
 for %%A in (%WORDS%) do (
     set "WORD=%%~A"
     if not defined SKIP if defined WORD call :add_argument
