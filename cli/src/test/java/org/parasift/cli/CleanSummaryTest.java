@@ -30,15 +30,20 @@ class CleanSummaryTest {
         int teaser = TEASER.length();
         int talks = TALKS.length() + 1 + teaser;
         int football = FOOTBALL.length() + 1 + teaser;
-        assertThat(clean(Samples.jsonl()).err())
+        assertThat(withoutSpeed(clean(Samples.jsonl())))
                 .isEqualTo("parasift: 1 article off-topic (not about geopolitics): 1 emptied; to keep them, use"
                         + " --keep-ids, --keep-articles-with or --any-topic\n"
                         + "read      3 articles: kept 2, dropped 1 as off-topic\n"
                         + "removed   6 of 12 paragraphs " + fraction(2 * teaser + football, 2 * talks + football) + "\n"
                         + "          from the kept articles: 2 of 8 paragraphs " + fraction(teaser, talks) + "\n");
-        assertThat(clean(Samples.jsonl(), "--any-topic").err())
+        assertThat(withoutSpeed(clean(Samples.jsonl(), "--any-topic")))
                 .isEqualTo("read      3 articles: kept 3, dropped 0 as off-topic\n" + "removed   3 of 12 paragraphs "
                         + fraction(3 * teaser, 2 * talks + football) + "\n");
+    }
+
+    /** Returns the messages without the line that only a run of two seconds or more prints. */
+    private static String withoutSpeed(Run run) {
+        return run.err().replaceFirst("(?m)^input     [\\d,]+ records/s for [\\d:]+\n", "");
     }
 
     private static String fraction(int part, int whole) {
