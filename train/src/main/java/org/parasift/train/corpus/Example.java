@@ -32,17 +32,13 @@ public record Example(
      * The fields that cleaning reads besides the text, and the origin of the label.
      *
      * @param title the article's title, or an empty string
-     * @param site the site that fields such as {@code url} imply, or an empty string
+     * @param site the site that fields such as {@code url} imply, or an empty string. If templates may also name the
+     *     article's {@linkplain Site#literal literal site}, that follows after the character U+001F. {@link
+     *     ParagraphClassifier#forSite} accepts both forms, and {@link Example#templateSite} returns only the first name.
      * @param accepted whether the label is a model's suggestion that the user accepted in bulk
-     * @param literalSite the {@linkplain Site#literal literal site} of the same fields, or an empty string
      */
-    public record Metadata(String title, String site, boolean accepted, String literalSite) {
+    public record Metadata(String title, String site, boolean accepted) {
         public static final Metadata NONE = new Metadata("", "");
-
-        /** Creates the metadata of an article with only one name for its site. */
-        public Metadata(String title, String site, boolean accepted) {
-            this(title, site, accepted, site);
-        }
 
         /** Creates the metadata of a label that is not an accepted suggestion. */
         public Metadata(String title, String site) {
@@ -51,7 +47,7 @@ public record Example(
 
         /** Returns a copy with another origin of the label. */
         public Metadata accepted(boolean isAccepted) {
-            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted, literalSite);
+            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted);
         }
     }
 
@@ -81,12 +77,12 @@ public record Example(
 
     /** Returns the site whose templates apply: that of the site column, or else the one that cleaning would find. */
     public String templateSite() {
-        return site.isEmpty() ? metadata.site : Site.of(Map.of("site", site), "", "");
+        return site.isEmpty() ? ArticleSite.parse(metadata.site).get() : Site.of(Map.of("site", site), "", "");
     }
 
     /** Supplies {@link #templateSite}, and also selects the templates for the web archive or redirector that the row names. */
     public Supplier<String> templateSiteSupplier() {
-        return new ArticleSite(this::templateSite, () -> site.isEmpty() ? metadata.literalSite : site);
+        return site.isEmpty() ? ArticleSite.parse(metadata.site) : new ArticleSite(this::templateSite, () -> site);
     }
 
     /** Returns a copy with another label, kind and certainty. */

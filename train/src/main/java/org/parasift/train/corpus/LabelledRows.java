@@ -172,7 +172,7 @@ final class LabelledRows {
                 .withRows(reader.row().stream().toList(), List.of());
         Document.Text document = new Document.Text(id, NO_TEXT, origin);
         ArticleSite site = ArticleSite.of(document.templateSiteSupplier());
-        return new Example.Metadata(document.title(), site.get(), false, site.literalName());
+        return new Example.Metadata(document.title(), site.format());
     }
 
     private List<DataRecord> records(ArticleRows.Rows article) {

@@ -11,9 +11,34 @@ import java.util.function.Supplier;
  * @param literal supplies the same, but without looking into metadata or an embedded address
  */
 public record ArticleSite(Supplier<String> publisher, Supplier<String> literal) implements Supplier<String> {
-    /** Returns the argument if it has both names, and otherwise derives both from the name or URL that it supplies. */
+    /** The ASCII unit separator, which no name contains. */
+    private static final char SEPARATOR = 0x1F;
+
+    /** Returns the argument if it has both names, and otherwise derives both from the text that it supplies. */
     public static ArticleSite of(Supplier<String> site) {
-        return site instanceof ArticleSite both ? both : new ArticleSite(site, site);
+        return site instanceof ArticleSite both
+                ? both
+                : new ArticleSite(() -> firstName(site.get()), () -> lastName(site.get()));
+    }
+
+    /** Reads a name, a URL or the result of {@link #format}. */
+    public static ArticleSite parse(String site) {
+        return of(() -> site);
+    }
+
+    /** Returns the publisher, followed by a separator and the literal name if there is one and it differs. */
+    public String format() {
+        String literalName = literalName();
+        return literalName.isEmpty() || literalName.equals(name()) ? get() : get() + SEPARATOR + literalName;
+    }
+
+    private static String firstName(String site) {
+        int end = site.indexOf(SEPARATOR);
+        return end < 0 ? site : site.substring(0, end);
+    }
+
+    private static String lastName(String site) {
+        return site.substring(site.lastIndexOf(SEPARATOR) + 1);
     }
 
     @Override

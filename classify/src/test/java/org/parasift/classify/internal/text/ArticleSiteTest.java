@@ -16,6 +16,15 @@ class ArticleSiteTest {
     }
 
     @Test
+    void bothNamesSurviveAsOneString() {
+        ArticleSite read = ArticleSite.parse(new ArticleSite(() -> "a.example", () -> "Crawl").format());
+        assertThat(read.name()).isEqualTo("a.example");
+        assertThat(read.literalName()).isEqualTo("crawl");
+        assertThat(ArticleSite.parse("a.example").format()).isEqualTo("a.example");
+        assertThat(new ArticleSite(() -> "a.example", () -> "").format()).isEqualTo("a.example");
+    }
+
+    @Test
     void aPageSuppliesOnlyTheMissingName() {
         ArticleSite site = ArticleSite.of(() -> "https://archive.ph/Ab3dE").orPage("https://b.example/1");
         assertThat(site.name()).isEqualTo("b.example");
