@@ -8,6 +8,7 @@ import static org.parasift.cli.SiteSamples.FOOTER;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,31 @@ class TemplatesCommandTest {
         Path file = Files.writeString(root.resolve("templates.csv"), SiteSamples.templates(site, decision));
         Run clean = Run.in(root, "", "clean", input, "--templates", file, "--learn-templates", "--any-topic");
         assertThat(SiteSamples.footers(clean.out())).isEqualTo(footers);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    web.archive.org | 'url':'https://web.archive.org/web/2025/news.example/1',
+                    archive.ph      | 'url':'https://archive.ph/Ab3dE',
+                    crawl           | 'source':'crawl','metadata':{'url':'https://news.example/1'},
+                    """)
+    void anAutoRowForTheLiteralSiteCancelsNothingOnOtherSites(String site, String members) throws IOException {
+        StringBuilder records = new StringBuilder();
+        for (int i = 0; i < ARTICLES; i++) {
+            records.append(SiteSamples.record(i, members.replace('\'', '"')));
+            records.append(SiteSamples.record(ARTICLES + i, "\"site\":\"other.example\","));
+        }
+        Path input = Files.writeString(root.resolve("a.jsonl"), records);
+        Path file = Files.writeString(root.resolve("templates.csv"), SiteSamples.templates(site, "auto"));
+        Run clean =
+                Run.in(root, "", "clean", input, "--templates", file, "--learn-templates", "--any-topic", "--to=jsonl");
+        List<String> lines = clean.out().lines().toList();
+        assertThat(lines).hasSize(2 * ARTICLES);
+        assertThat(lines)
+                .filteredOn(line -> line.contains("other.example"))
+                .hasSize(ARTICLES)
+                .noneMatch(line -> line.contains(FOOTER));
+        assertThat(lines).filteredOn(line -> !line.contains("other.example")).allMatch(line -> line.contains(FOOTER));
     }
 
     @Test

@@ -183,6 +183,23 @@ class TemplatesTest {
     }
 
     @Test
+    void anAutoRowForAnArchiveCancelsOnlyWhatIsLearnedForItsPublishers() throws IOException {
+        String archived = Files.readString(corpus)
+                .replaceAll("https://(www\\.)?a\\.example", "https://archive.ph/newest/a.example");
+        Path in = Files.writeString(folder.resolve("archived.jsonl"), archived);
+        Path file =
+                Files.writeString(folder.resolve("t.csv"), "site,line,decision\narchive.ph,\"" + FOOTER + "\",auto\n");
+        Path out = folder.resolve("out");
+        run(in, out, "--templates", file, "--learn-templates");
+        assertThat(cleaned(out, "url like '%archive.ph%'"))
+                .filteredOn(text -> text.contains(FOOTER))
+                .hasSizeGreaterThan(3);
+        assertThat(cleaned(out, "parasift_url like '%pages.example%'"))
+                .isNotEmpty()
+                .noneMatch(text -> text.contains(FOOTER));
+    }
+
+    @Test
     void aFileForOtherSitesGivesTheWarningsOfTheCommandLine() throws IOException {
         Path file = Files.writeString(folder.resolve("t.csv"), "site,line,decision\nz.example,Follow us,drop\n");
         List<String> expected = Local.parasift("clean", corpus, "--templates", file)

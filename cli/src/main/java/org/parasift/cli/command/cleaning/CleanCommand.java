@@ -357,7 +357,7 @@ public final class CleanCommand extends ArticleCommand {
             checkpoint.get().delete();
         }
         SiteTemplates learned = learnTemplates
-                ? new TemplateLearning(console, readings, input.threads()).learn(classifier)
+                ? new TemplateLearning(console, readings, input.threads()).learnUnder(classifier, model.templates())
                 : SiteTemplates.NONE;
         // A folder has no other checkpoint that would notice a changed template file.
         if (checkpoint.isPresent() && (learnTemplates || (folder != null && usesTemplates()))) {

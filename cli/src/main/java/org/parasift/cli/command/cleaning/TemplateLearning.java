@@ -10,6 +10,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.template.ArticlePages;
+import org.parasift.io.internal.template.RenamedSites;
 
 /** Learns site templates from a command's input on the worker threads, and describes the result. */
 final class TemplateLearning {
@@ -29,9 +30,14 @@ final class TemplateLearning {
         this.threads = threads;
     }
 
-    /** Learns without reporting unreadable records and warnings, which a later reading does. */
-    SiteTemplates learn(ParagraphClassifier classifier) throws IOException {
-        return learn(classifier, action -> readQuietly("counting lines", action));
+    /**
+     * Learns without reporting unreadable records and warnings, which a later reading does. Leaves out the templates that
+     * the rows of a file {@linkplain RenamedSites cancel under another name}.
+     */
+    SiteTemplates learnUnder(ParagraphClassifier classifier, SiteTemplates file) throws IOException {
+        RenamedSites renamed = new RenamedSites(file);
+        return renamed.remaining(
+                learn(classifier, action -> readQuietly("counting lines", action.andThen(renamed::add))));
     }
 
     /** Learns with the given first reading, which may report unreadable records and warnings. */

@@ -12,7 +12,6 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.template.TemplateKeys;
-import org.parasift.classify.internal.text.SiteNames;
 
 /**
  * Gives the rows of a template file precedence over learned templates. Combining the two sets is not enough, because a template
@@ -34,8 +33,7 @@ public final class TemplateOverrides {
     private TemplateOverrides(SiteTemplates file) {
         for (Template row : file.list()) {
             if (row.action() == Action.AUTO) {
-                // A web archive becomes every site, because its articles are learned under their publishers.
-                undecided.add(key(SiteNames.normalize(row.site()), row.line(), row.match()));
+                undecided.add(key(row.site(), row.line(), row.match()));
             } else {
                 decided.add(key(row.site(), row.line(), row.match()));
             }
