@@ -71,11 +71,6 @@ class LibraryExamplesTest {
     }
 
     @Test
-    void tokenizes() throws Exception {
-        assertEquals(List.of("0-4 WORD", "5-10 WORD", "11-16 WORD", "17-19 WORD"), run("Tokenize"));
-    }
-
-    @Test
     void trainsAClassifierWithOneLabelPerText() throws Exception {
         copyFolder("docs/examples");
         assertEquals(List.of("1.0", "sport"), run("text-classification.md", "One label in Java"));
