@@ -2,7 +2,6 @@ package org.parasift.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,10 +169,9 @@ final class ReleaseCommand extends BaseCommand {
         all.add(renamed(library.measurements().get(0), "parasift", "Parasift", true));
         all.add(renamed(library.measurements().get(1), "other", other.label(), false));
         all.addAll(programs.measurements());
-        ObjectNode raw = JsonNodeFactory.instance.objectNode();
+        ObjectNode raw = programs.raw().deepCopy();
         raw.set("jmh", withoutFolders(library.raw()));
-        raw.set("programs", programs.raw());
-        return new Report(programs.run(), all, programs.pairs(), raw);
+        return new Report(programs.run(), all, raw);
     }
 
     /** Shortens the paths in JMH's results to file names, because reports are published. */

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import org.parasift.bench.report.Ratio;
+import org.parasift.bench.internal.paired.Ratio;
 import org.parasift.bench.report.Report;
 import org.parasift.bench.report.RunInfo;
 

@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import org.parasift.bench.internal.paired.PairedResult;
+import org.parasift.bench.internal.paired.Ratio;
 import org.parasift.train.report.internal.BarChart;
 
 /** Lays out the {@link PairedResult}s of a speed report, with one table for each setting. */

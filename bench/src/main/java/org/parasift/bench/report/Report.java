@@ -1,8 +1,5 @@
 package org.parasift.bench.report;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -20,27 +17,12 @@ import org.parasift.train.io.JsonWriter;
 /**
  * A speed benchmark run: its conditions, its measurements and the raw results, which are JMH's JSON or the individual runs
  * of whole processes.
- *
- * @param pairs paired comparisons, which the page shows instead of the measurements of their groups
  */
-public record Report(
-        RunInfo run,
-        List<Measurement> measurements,
-
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<PairedResult> pairs,
-
-        JsonNode raw) {
+public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public Report {
         measurements = List.copyOf(measurements);
-        pairs = List.copyOf(pairs);
-    }
-
-    /** Creates a report without paired comparisons. */
-    public Report(RunInfo run, List<Measurement> measurements, JsonNode raw) {
-        this(run, measurements, List.of(), raw);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import org.parasift.bench.internal.paired.PairedResult;
 import org.parasift.train.report.internal.BarChart;
 
 /** Lays out a speed {@link Report} with one section for each benchmark. Paired comparisons come first and give the finding; without them, the first section does. */
@@ -29,7 +30,7 @@ public final class SpeedPage {
 
     public static ReportPage of(Report report) {
         Map<String, List<List<Measurement>>> byQuestion = new LinkedHashMap<>();
-        List<PairedResult> pairs = report.pairs();
+        List<PairedResult> pairs = PairedResult.inRaw(report.raw());
         Map<String, List<Measurement>> groups = report.groups();
         pairs.forEach(pair -> groups.remove(pair.group()));
         groups.values().forEach(group -> byQuestion

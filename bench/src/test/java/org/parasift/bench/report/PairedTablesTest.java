@@ -6,20 +6,21 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.bench.report.PairedResult.Usage;
+import org.parasift.bench.internal.paired.PairedResult;
+import org.parasift.bench.internal.paired.PairedResult.Usage;
+import org.parasift.bench.internal.paired.Ratio;
 
 class PairedTablesTest {
     private final Report plain = Samples.report(400, 100, 50);
     private final Report report = new Report(
             plain.run(),
             plain.measurements(),
-            List.of(
+            PairedResult.toRaw(List.of(
                     result("from the shell", "version 1", new Ratio(0.5, 0.48, 0.52)),
                     result("from the shell", "version 1", new Ratio(0.9, 0.7, 1.16)),
                     result("from Python", "version 1", new Ratio(0.6, 0.58, 0.62)),
                     result("on web pages", "version 1", new Ratio(0.7, 0.68, 0.72)),
-                    result("on web pages", "trafilatura", new Ratio(1.2, 1.15, 1.25))),
-            plain.raw());
+                    result("on web pages", "trafilatura", new Ratio(1.2, 1.15, 1.25)))));
 
     @Test
     void intervalIsStudentsOnTheLogarithms() {
@@ -46,7 +47,7 @@ class PairedTablesTest {
     void pairsSurviveARoundTrip(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("report.json");
         report.write(file);
-        assertThat(Report.read(file)).isEqualTo(report);
+        assertThat(PairedResult.inRaw(Report.read(file).raw())).hasSize(5).isEqualTo(PairedResult.inRaw(report.raw()));
         plain.write(file);
         assertThat(file).content().doesNotContain("pairs");
     }

@@ -1,4 +1,4 @@
-package org.parasift.bench.report;
+package org.parasift.bench.internal.paired;
 
 import java.util.Locale;
 import org.openjdk.jmh.util.ListStatistics;
@@ -31,7 +31,7 @@ public record Ratio(double value, double low, double high) {
     }
 
     /** Formats the ratio as {@code 0.52 (0.49–0.55)}. */
-    String text() {
+    public String text() {
         return String.format(Locale.ROOT, "%.2f (%.2f–%.2f)", value, low, high);
     }
 }
