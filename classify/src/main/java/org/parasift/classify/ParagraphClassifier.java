@@ -166,7 +166,8 @@ public final class ParagraphClassifier {
     public ParagraphClassifier forSite(Supplier<String> name) {
         ArticleSettings own = settings;
         if (model.pipeline().usesSite()) {
-            own = model.templates().isEmpty() ? own.withSite(name.get()) : own.withTemplateSite(ArticleSite.of(name));
+            ArticleSite names = ArticleSite.of(name);
+            own = model.templates().isEmpty() ? own.withSite(names.get()) : own.withTemplateSite(names);
         }
         return new ParagraphClassifier(model, analyzers, own, markup, name);
     }

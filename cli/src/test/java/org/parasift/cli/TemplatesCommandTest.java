@@ -160,6 +160,21 @@ class TemplatesCommandTest {
         assertThat(lines).filteredOn(line -> !line.contains("other.example")).allMatch(line -> line.contains(FOOTER));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 12", "0, 0"})
+    void aStoredMinimumScoreForAnArchiveOverridesWhatIsLearned(String minScore, int footers) throws IOException {
+        StringBuilder records = new StringBuilder();
+        for (int i = 0; i < ARTICLES; i++) {
+            records.append(SiteSamples.record(i, "\"url\":\"https://archive.ph/newest/news.example/1\","));
+        }
+        Path input = Files.writeString(root.resolve("a.jsonl"), records);
+        Path file = Files.writeString(
+                root.resolve("templates.csv"),
+                "site,line,decision,min_score\narchive.ph," + FOOTER + ",drop," + minScore + "\n");
+        Run clean = Run.in(root, "", "clean", input, "--templates", file, "--learn-templates", "--any-topic");
+        assertThat(SiteSamples.footers(clean.out())).isEqualTo(footers);
+    }
+
     @Test
     void theSiteIsFoundInMetadataThatPandasWroteToACell() throws IOException {
         StringBuilder table = new StringBuilder("metadata,text\n");

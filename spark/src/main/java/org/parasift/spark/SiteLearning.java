@@ -38,7 +38,7 @@ record SiteLearning(SiteTemplates file, Consumer<TemplateLearner.Result> listene
         return model.withTemplates(model.templates().plus(TemplateOverrides.learnedUnder(file, remaining)));
     }
 
-    /** Reads the corpus once more if the file has an {@code auto} row for a site. */
+    /** Reads the corpus once more if the file has a row that could cancel a template. */
     private RenamedSites renamedSites(ArticleScan corpus) {
         RenamedSites renamed = new RenamedSites(file);
         Set<String> sites = renamed.literalSites();

@@ -1,6 +1,7 @@
 package org.parasift.io.internal.template;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,34 +17,29 @@ import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.document.Document;
 
 /**
- * Applies the {@code auto} rows of a file that name a {@linkplain ArticleSite literal site}, such as a web archive. Its
- * articles are learned under their publishers, so these rows cancel what is learned for those publishers. Thread-safe.
+ * Applies the rows of a file that name a {@linkplain ArticleSite literal site}, such as a web archive, and leave some
+ * occurrences of a line to the model: {@code auto} rows, and {@code drop} rows with a minimum score. The site's articles
+ * are learned under their publishers, so these rows cancel what is learned for those publishers. Thread-safe.
  */
 public final class RenamedSites {
-    private final List<Template> autoRows;
+    private final List<Template> rows;
     private final Set<String> literalSites;
     private final Set<Renaming> renamings = ConcurrentHashMap.newKeySet();
 
     /** The two names of an article whose templates are not learned under its literal site. */
     public record Renaming(String literal, String publisher) {}
 
-    private record Line(Match match, long key) {
-        static Line of(Template template, TemplateKeys keys) {
-            keys.open(template.line(), 0, template.line().length());
-            return new Line(template.match(), keys.key(template.match()));
-        }
-    }
-
-    private record SiteLine(String site, Line line) {}
+    private record Key(String site, Action action, Match match, long line) {}
 
     public RenamedSites(SiteTemplates file) {
-        autoRows = file.list().stream()
-                .filter(row -> row.action() == Action.AUTO && !row.site().isEmpty())
+        rows = file.list().stream()
+                .filter(row -> !row.site().isEmpty())
+                .filter(row -> row.action() == Action.AUTO || (row.action() == Action.DROP && row.minScore() > 0))
                 .toList();
-        literalSites = autoRows.stream().map(Template::site).collect(Collectors.toUnmodifiableSet());
+        literalSites = rows.stream().map(Template::site).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the sites that the {@code auto} rows name. Only articles with such a literal site matter. */
+    /** Returns the sites that the rows name. Only articles with such a literal site matter. */
     public Set<String> literalSites() {
         return literalSites;
     }
@@ -76,19 +72,30 @@ public final class RenamedSites {
             return learned;
         }
         TemplateKeys keys = new TemplateKeys();
-        Set<SiteLine> undecided = autoRows.stream()
-                .map(row -> new SiteLine(row.site(), Line.of(row, keys)))
-                .collect(Collectors.toSet());
+        Set<Key> rowKeys = new HashSet<>();
+        for (Template row : rows) {
+            keys.open(row.line(), 0, row.line().length());
+            rowKeys.add(new Key(row.site(), row.action(), row.match(), keys.key(row.match())));
+        }
         Map<String, List<Renaming>> byPublisher =
                 renamings.stream().collect(Collectors.groupingBy(Renaming::publisher));
-        List<Template> remaining = new ArrayList<>();
-        for (Template template : learned.list()) {
-            Line line = Line.of(template, keys);
-            if (byPublisher.getOrDefault(template.site(), List.of()).stream()
-                    .noneMatch(names -> undecided.contains(new SiteLine(names.literal(), line)))) {
-                remaining.add(template);
+        return SiteTemplates.of(learned.list().stream()
+                .filter(template -> byPublisher.getOrDefault(template.site(), List.of()).stream()
+                        .flatMap(names -> cancelling(template, names.literal(), keys).stream())
+                        .noneMatch(rowKeys::contains))
+                .toList());
+    }
+
+    /** Returns the keys of the rows that would cancel a template. As in {@link TemplateOverrides}, a drop row may be wider. */
+    private static List<Key> cancelling(Template learned, String site, TemplateKeys keys) {
+        keys.open(learned.line(), 0, learned.line().length());
+        List<Key> found = new ArrayList<>();
+        found.add(new Key(site, Action.AUTO, learned.match(), keys.key(learned.match())));
+        for (Match match : Match.values()) {
+            if (match.compareTo(learned.match()) >= 0) {
+                found.add(new Key(site, Action.DROP, match, keys.key(match)));
             }
         }
-        return SiteTemplates.of(remaining);
+        return found;
     }
 }
