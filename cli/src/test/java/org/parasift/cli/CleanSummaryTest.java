@@ -51,12 +51,12 @@ class CleanSummaryTest {
     }
 
     @Test
-    void aSingleArticleIsSummarizedOnATerminalOrWithAReport() {
+    void aSingleArticleIsSummarizedToo() {
         String summary = """
                 read      1 article: kept 1, dropped 0 as off-topic
                 removed   0 of 3 paragraphs (0.0% of the text)
                 """;
-        assertThat(clean(TALKS).err()).isEmpty();
+        assertThat(clean(TALKS).err()).endsWith(summary);
         assertThat(clean(TALKS, "--report", report()).err()).endsWith(summary);
         assertThat(Run.on(new Console.Terminal(false, true), root, TALKS, "clean", "-")
                         .err())

@@ -396,7 +396,7 @@ public final class CleanCommand extends ArticleCommand {
     private void finished(DocumentRun run) {
         if (requestField != null) {
             run.sum();
-        } else if (run.needsSummary() || page != null) {
+        } else if (!run.isSingleFailure() || page != null) {
             runDetails = run.details();
         }
     }

@@ -149,15 +149,15 @@ final class DocumentRun {
 
     /** Enables the final summary of count, layout and speed, printed if there are several records. */
     void sum() {
-        if (needsSummary()) {
+        if (records > 1 || console.isTalkOnTerminal()) {
             String details = details();
             console.counts().tell(details.isEmpty() ? "" : "; " + details);
         }
     }
 
-    /** Returns false for a single record away from a terminal, so that a script's loop over files stays quiet. */
-    boolean needsSummary() {
-        return records > 1 || console.isTalkOnTerminal();
+    /** Returns whether the only record failed, in which case its error says everything. */
+    boolean isSingleFailure() {
+        return records == 1 && failed == 1;
     }
 
     /** Describes the layout of plain text and the speed of a long run; empty if there is neither. */
