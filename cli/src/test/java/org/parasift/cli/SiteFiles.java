@@ -42,6 +42,8 @@ final class SiteFiles {
         DevelopmentFiles.write(data, "languages/sites-dev.jsonl.xz", articles.toString());
         DevelopmentFiles.write(data, "languages/text-multi.jsonl.xz", articles.toString());
         DevelopmentFiles.write(data, "languages/sites-dev-labels.csv", rows.toString());
+        DevelopmentFiles.write(data, "english-sites.jsonl.xz", articles.toString());
+        DevelopmentFiles.write(data, "english-sites-labels.csv", rows.toString());
         for (String name : List.of("languages/test", "templates/names", "templates/prefix", "templates/words")) {
             DevelopmentFiles.write(labels, name + ".csv", rows.toString());
         }

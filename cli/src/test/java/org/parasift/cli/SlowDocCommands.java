@@ -37,6 +37,7 @@ class SlowDocCommands {
                     "$0 -DtargetClasses=org.parasift.text.WhiteSpace -DtargetTests='org.parasift.text.*' -DfailWhenNoMutations=false && test -s core/target/pit-reports/mutations.csv"),
             Map.entry("fuzz\\.seconds=\\d+", "fuzz.seconds=5"),
             Map.entry("for run in [\\d ]+", "for run in 1"),
+            Map.entry("your-program\\.jar", "cli/target/parasift.jar --version"),
             Map.entry("Soak\\.java \\d+", "Soak.java 1"),
             Map.entry("Templates\\.java scale \\d+", "Templates.java scale 1000"),
             Map.entry("(--(mb|train-mb|runs|trainings|forks)) \\d+", "$1 1"),
