@@ -396,9 +396,16 @@ public final class CleanCommand extends ArticleCommand {
     private void finished(DocumentRun run) {
         if (requestField != null) {
             run.sum();
-        } else if (!run.isSingleFailure() || page != null) {
+        } else if (run.records() > 1 || page != null || !(run.isSingleFailure() || writesToStandardError())) {
             runDetails = run.details();
         }
+    }
+
+    /** A script that collects the result for one article from standard error must not get the summary with it. */
+    private boolean writesToStandardError() {
+        Set<String> names = Set.of("/dev/stderr", "/dev/fd/2", "/proc/self/fd/2");
+        return OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--rejects")).stream()
+                .anyMatch(file -> names.contains(file.path().toString()));
     }
 
     /** Prints what the report opens with. The count of all records follows only if the summary lacks some. */
