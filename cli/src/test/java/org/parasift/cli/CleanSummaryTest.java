@@ -65,6 +65,12 @@ class CleanSummaryTest {
     }
 
     @Test
+    void aTableWithoutRowsIsSummarizedAsEmpty() {
+        assertThat(clean("id,text\n", "--from=csv", "--to=csv").err())
+                .isEqualTo("read      0 articles: kept 0, dropped 0 as off-topic\n");
+    }
+
+    @Test
     void failedRecordsAreStillCountedInTheLastLine() {
         Run run = Run.in(root, Samples.jsonl() + "{\"id\":\"d\"}\n", "clean", "-");
         assertThat(run.err())

@@ -39,6 +39,7 @@ class DescriptorsIT {
                 "parasift clean in.txt -o /dev/stderr 2>> all.txt",
                 "parasift clean in.txt -o /dev/fd/7 7>> all.txt",
                 "ln -s /proc/self/fd/1 link; parasift clean in.txt -o link >> all.txt",
+                "ln -s /dev/stderr link; parasift clean in.txt -o link 2>> all.txt",
                 "mkfifo pipe; cat pipe >> all.txt & parasift clean in.txt -o pipe; wait; test -p pipe"
             })
     void theEarlierContentStays(String command) throws Exception {
@@ -58,6 +59,13 @@ class DescriptorsIT {
                 .isZero();
         assertThat(all).content().startsWith("earlier\n{").contains(Samples.TEASER);
         assertThat(folder).isDirectoryNotContaining("glob:**all-2.txt");
+    }
+
+    @Test
+    void theSummaryStaysOutOfALogOfSeveralArticles() throws Exception {
+        assertThat(shell("cp in.txt other.txt; parasift clean in.txt other.txt --removed /dev/stderr 2> all.txt"))
+                .isZero();
+        assertThat(Files.readAllLines(all)).isNotEmpty().allMatch(line -> line.startsWith("{"));
     }
 
     @Test

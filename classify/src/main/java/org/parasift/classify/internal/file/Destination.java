@@ -50,12 +50,17 @@ public final class Destination {
         return isOwnDescriptor(name, "1");
     }
 
+    /** Returns whether a name leads to descriptor 2 of this process. */
+    public static boolean isStandardError(Path name) {
+        return isOwnDescriptor(name, "2");
+    }
+
     /** Opens a stream without truncating it. Closing the result leaves standard output and standard error open. */
     public static OutputStream openStream(Path name) throws IOException {
         if (isStandardOutput(name)) {
             return unclosable(FileDescriptor.out);
         }
-        if (isOwnDescriptor(name, "2")) {
+        if (isStandardError(name)) {
             return unclosable(FileDescriptor.err);
         }
         // Java cannot write to other descriptors by number. Linux opens their files anew, even the JVM's

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.file.Destination;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
@@ -54,6 +55,8 @@ import picocli.CommandLine.Option;
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
 public final class CleanCommand extends ArticleCommand {
+    private static final Set<String> FILE_OPTIONS = Set.of("--output", "--removed", "--rejects", "--report");
+
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
@@ -156,8 +159,7 @@ public final class CleanCommand extends ArticleCommand {
         check(!"-".equals(rejectsName), "--rejects requires a file or folder");
         rejects = rejectsName == null ? null : new Rejects(spec, rejectsName);
         input.emptyRows = to != OutputFormat.TEXT;
-        List<OverwriteGuard.Output> outputs =
-                OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--rejects", "--report"));
+        List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, FILE_OPTIONS);
         if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
             outputs.clear(); // they are complete, and would count as inputs if they are in the folder
         }
@@ -396,16 +398,15 @@ public final class CleanCommand extends ArticleCommand {
     private void finished(DocumentRun run) {
         if (requestField != null) {
             run.sum();
-        } else if (run.records() > 1 || page != null || !(run.isSingleFailure() || writesToStandardError())) {
+        } else if (!writesToStandardError() && (page != null || !run.isSingleFailure())) {
             runDetails = run.details();
         }
     }
 
-    /** A script that collects the result for one article from standard error must not get the summary with it. */
+    /** Returns whether a summary would end up inside one of the outputs. */
     private boolean writesToStandardError() {
-        Set<String> names = Set.of("/dev/stderr", "/dev/fd/2", "/proc/self/fd/2");
-        return OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--rejects")).stream()
-                .anyMatch(file -> names.contains(file.path().toString()));
+        return OverwriteGuard.outputs(spec, FILE_OPTIONS).stream()
+                .anyMatch(file -> Destination.isStandardError(file.path()));
     }
 
     /** Prints what the report opens with. The count of all records follows only if the summary lacks some. */
