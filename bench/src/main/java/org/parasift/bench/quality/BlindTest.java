@@ -37,7 +37,8 @@ public final class BlindTest {
                 "Blind test",
                 "English articles as other people's scrapers saved them, one from each of " + articles
                         + " random sites that are in no other data set. The labels are model-labelled. Nothing was"
-                        + " trained or tuned on these sites. Intervals are 95% intervals by article.",
+                        + " trained on these sites. They informed one setting, the margin that protects sentences when"
+                        + " a part of a line is removed. Intervals are 95% intervals by article.",
                 "Classifier | Rows | Spam | F1 | Precision | Recall | On-topic recall | Mean F1 of sites with spam",
                 rows);
         return new ScoreReport(
