@@ -18,6 +18,12 @@ import org.parasift.classify.internal.unit.UnitTable;
 
 /** Corrects the scores of the pieces of divided paragraphs, which were computed as if each were a whole paragraph. */
 public final class PiecePass implements Pass {
+    /**
+     * The number of characters above which the trees may lower the score of a piece, but not raise it. They read character
+     * counts and take large ones for a sign of boilerplate, whereas the paragraph model keeps a story of any length.
+     */
+    private static final int LONG_TEXT = 30_000;
+
     private final Segmenter segmenter;
     private final TextModelScorer textScorer;
     private final OutputLayer outputLayer;
@@ -35,11 +41,15 @@ public final class PiecePass implements Pass {
             return;
         }
         PieceColumns columns = columns(table, layout);
+        boolean isLong = columns.characters() > LONG_TEXT;
         for (int i = 0; i < table.size(); i++) {
             Unit unit = table.get(i);
             if (isScoredPiece(unit, layout)) {
                 double logOdds = segmenter.pieces().score(columns.row(i))
                         + segmenter.thresholds().offset(layout.kind(i));
+                if (isLong) {
+                    logOdds = Math.min(logOdds, PieceColumns.logOdds(unit.scores.probability()));
+                }
                 unit.pieceScores = new UnitScores(textScorer);
                 unit.pieceScores.compute(new PieceScorer(outputLayer, unit.scores, logOdds), i);
             }

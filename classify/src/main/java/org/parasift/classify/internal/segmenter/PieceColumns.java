@@ -97,6 +97,11 @@ public final class PieceColumns {
         return List.copyOf(names);
     }
 
+    /** Returns the number of characters in all units. */
+    public double characters() {
+        return lengths[size];
+    }
+
     /** Returns the features of a unit. */
     public float[] row(int unit) {
         Piece piece = pieces.get(unit);
