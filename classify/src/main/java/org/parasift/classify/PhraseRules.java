@@ -28,6 +28,16 @@ final class PhraseRules {
             (?! (?<= (?<! \\p{L} ) \\p{L} \\. ) \\p{L} (?! \\p{L} ) )    # and not U.S.A.
             """, Pattern.COMMENTS);
 
+    /**
+     * Matches other punctuation that the tokenizer keeps inside a word: the apostrophes in {@code NATO's} and {@code
+     * l'Ukraine}, and the underscores in {@code _NATO_}.
+     */
+    private static final Pattern INSIDE_WORD = Pattern.compile("""
+            ['‘’＇ʼ] (?<= [\\p{L}\\p{M}\\p{Cf}] . ) (?= [\\p{L}\\p{Cf}] )
+            (?! (?<= [nN] . ) [tT] (?! \\p{L} ) )                        # but "won" is no word of "won't"
+            | _
+            """, Pattern.COMMENTS);
+
     /** The phrases by the hash of their first word. */
     private final Map<Long, List<Phrase>> phrases = new HashMap<>();
 
@@ -77,14 +87,14 @@ final class PhraseRules {
         }
     }
 
-    /** Returns the words of a text as written and, if it may lack spaces, also with the spaces inserted. */
+    /** Returns the words of a text as written and, if punctuation joins some of them, also separated. */
     private static List<Tokens> tokenizations(String text) {
         String spaced = withSpaces(text);
         return spaced.equals(text) ? List.of(tokenize(text)) : List.of(tokenize(text), tokenize(spaced));
     }
 
     private static String withSpaces(String text) {
-        return MISSING_SPACE.matcher(text).replaceAll("$0 ");
+        return INSIDE_WORD.matcher(MISSING_SPACE.matcher(text).replaceAll("$0 ")).replaceAll(" ");
     }
 
     private static Tokens tokenize(String text) {

@@ -33,4 +33,29 @@ class PhraseRulesTest {
         PhraseRules rules = new PhraseRules(List.of(phrase), List.of());
         assertThat(rules.matches(ParagraphSplitter.split("", paragraph))).isEqualTo(found);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        NATO             | NATO's ministers met.                  | true
+        NATO             | NATO’S MINISTERS MET                   | true
+        NATO             | NATOʼs and NATO‘s                      | true
+        NATO             | NATO´s ministers met.                  | true
+        NATO             | NATO'nun kararı                        | true
+        OTAN             | Le sommet de l’OTAN                    | true
+        Ucraina          | La difesa dell'Ucraina                 | true
+        États-Unis       | Il n’y a qu’États-Unis                 | true
+        White House      | The White House's reply                | true
+        Ukraine's allies | They met.Ukraine’s allies objected.    | true
+        l'Ukraine        | Pour l’Ukraine                         | true
+        l'Ukraine        | Pour l’ Ukraine                        | true
+        NATO             | The _NATO_ summit                      | true
+        won't            | They won’t go.                         | true
+        won              | They won't go.                         | false
+        NATO's           | NATO said so.                          | false
+        Iran             | The Iranian's reply                    | false
+        """)
+    void anApostropheDoesNotHideAPhrase(String phrase, String paragraph, boolean found) {
+        PhraseRules rules = new PhraseRules(List.of(phrase), List.of());
+        assertThat(rules.matches(ParagraphSplitter.split("", paragraph))).isEqualTo(found);
+    }
 }
