@@ -18,7 +18,8 @@ import org.jsoup.select.NodeFilter;
 /**
  * Decides which elements a reader sees. Scripts are not run, so a hidden element counts as visible if it evidently holds
  * the story: it has more prose than the visible page, is marked as the main content, or is next to a visible paragraph.
- * Struck-out text is left out, unless it is most of the page or its end tag is missing.
+ * Struck-out text is left out, unless it is most of the page or its end tag is missing. {@link ScreenReaderNotes} count as
+ * hidden.
  */
 final class Visibility {
     private static final Set<String> NEVER_SHOWN = TextLines.names(
@@ -53,7 +54,7 @@ final class Visibility {
         if (isNeverShown(element)) {
             return true;
         }
-        boolean hides = isHidden(element, style);
+        boolean hides = isHidden(element, style) || ScreenReaderNotes.interruptsLine(element, style);
         if (!(hides || isStruck(element, style)) || revealed.contains(element)) {
             return false;
         }
@@ -139,7 +140,7 @@ final class Visibility {
         return false;
     }
 
-    private static boolean isNeverShown(Element element) {
+    static boolean isNeverShown(Element element) {
         String name = element.normalName();
         return NEVER_SHOWN.contains(name)
                 || (name.equals("template") && !element.hasAttr("shadowrootmode"))
