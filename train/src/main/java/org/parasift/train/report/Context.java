@@ -2,11 +2,8 @@ package org.parasift.train.report;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import org.parasift.features.FeatureExtractor;
@@ -59,20 +56,21 @@ public final class Context {
         }
         Page page = new Page();
         page.open(article, extractor.tokenizer());
+        SimilarParagraphs similar = new SimilarParagraphs(article);
         return paragraph -> {
             float[] row = new float[extractor.columns().size()];
             extractor.fill(page, paragraph, row);
-            return facts(article, paragraph, row);
+            return facts(article, similar, paragraph, row);
         };
     }
 
-    private List<String> facts(Article article, int paragraph, float[] row) {
+    private List<String> facts(Article article, SimilarParagraphs similar, int paragraph, float[] row) {
         List<String> facts = new ArrayList<>();
         int last = article.paragraphs().size();
         repeats(row, "before", "repeats ", "appears in ")
-                .ifPresent(how -> facts.add(how + mostSimilar(article, paragraph, 0, paragraph)));
+                .ifPresent(how -> facts.add(how + naming.apply(article, similar.mostSimilar(paragraph, 0, paragraph))));
         repeats(row, "after", "is repeated by ", "appears again in ")
-                .ifPresent(how -> facts.add(how + mostSimilar(article, paragraph, paragraph + 1, last)));
+                .ifPresent(how -> facts.add(how + naming.apply(article, similar.mostSimilar(paragraph, paragraph + 1, last))));
         boolean before = is(row, "neighbours:before-headline");
         boolean after = is(row, "neighbours:after-headline");
         if (before && after) {
@@ -100,28 +98,6 @@ public final class Context {
         return is(row, "repetition:equal-" + side)
                 ? Optional.of(whole)
                 : Optional.of(how).filter(any -> overlap >= MIN_OVERLAP);
-    }
-
-    /** Names the first of the most similar paragraphs between {@code from} and {@code to} (exclusive). */
-    private String mostSimilar(Article article, int paragraph, int from, int to) {
-        Set<String> own = words(article.text(paragraph));
-        int best = from;
-        double most = -1;
-        for (int q = from; q < to; q++) {
-            Set<String> other = words(article.text(q));
-            Set<String> common = new HashSet<>(other);
-            common.retainAll(own);
-            double alike = (double) common.size() / (own.size() + other.size() - common.size());
-            if (alike > most) {
-                most = alike;
-                best = q;
-            }
-        }
-        return naming.apply(article, best);
-    }
-
-    private static Set<String> words(String text) {
-        return new HashSet<>(List.of(text.toLowerCase(Locale.ROOT).split("[^\\p{L}]+", -1)));
     }
 
     private boolean is(float[] row, String column) {

@@ -3,7 +3,9 @@ package org.parasift.train.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,5 +94,18 @@ class WordingTest {
                 .anyMatch(fact -> fact.matches("0 of \\d+ names occur elsewhere in the article"));
         assertThat(context.of(Article.of("b", List.of("Troops leave Iraq")), 0)).isEmpty();
         assertThat(new Context(Article::text).of(article, 2)).contains("repeats Troops leave Iraq");
+    }
+
+    @Test
+    void contextFindsTheSourceOfARepetitionAmongManySimilarLines() {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < 3000; i++) {
+            lines.add("Posted by the reader " + Integer.toString(i, 26).replaceAll("\\d", "z$0z") + " in the forum");
+        }
+        lines.addAll(List.of("Posted by the reader Amina in Oman", "Posted by the reader in the forum"));
+        lines.addAll(List.of("Posted by the reader Amina in Oman today", "Posted by the reader in the forum"));
+        IntFunction<List<String>> context = new Context().of(Article.of("a", lines));
+        assertThat(context.apply(3002)).anyMatch(fact -> fact.endsWith("of it appears in paragraph 3000"));
+        assertThat(context.apply(3003)).contains("repeats paragraph 3001");
     }
 }
