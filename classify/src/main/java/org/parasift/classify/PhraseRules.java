@@ -94,7 +94,9 @@ final class PhraseRules {
     }
 
     private static String withSpaces(String text) {
-        return INSIDE_WORD.matcher(MISSING_SPACE.matcher(text).replaceAll("$0 ")).replaceAll(" ");
+        return INSIDE_WORD
+                .matcher(MISSING_SPACE.matcher(text).replaceAll("$0 "))
+                .replaceAll(" ");
     }
 
     private static Tokens tokenize(String text) {

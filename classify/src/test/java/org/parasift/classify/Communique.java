@@ -13,20 +13,16 @@ final class Communique {
             The alliance will continue to|We urge all states in the region to|Both sides promised to|\
             The presidency was asked to|We consider it urgent to|Our negotiators will seek to""");
 
-    private static final List<List<String>> SUBJECTS = List.of(
-            split("""
+    private static final List<List<String>> SUBJECTS = List.of(split("""
                     monitor the ceasefire along the river|withdraw heavy weapons from the frontier|\
                     exchange all prisoners of war|clear the mines around the ports|extend the arms embargo|\
-                    reopen the embassies in both capitals|freeze the assets of the militia's commanders"""),
-            split("""
+                    reopen the embassies in both capitals|freeze the assets of the militia's commanders"""), split("""
                     lower the tariffs on steel|shorten the customs checks at the border|secure the supply of rare metals|\
                     restructure the debts of the poorest countries|screen foreign investment in harbours|\
-                    settle the dispute over fishing quotas|publish the subsidies paid to shipyards"""),
-            split("""
+                    settle the dispute over fishing quotas|publish the subsidies paid to shipyards"""), split("""
                     shelter the refugees in the northern camps|deliver grain to the besieged towns|\
                     vaccinate the children in the war zone|rebuild the hospitals that were shelled|\
-                    reunite the families of the displaced|open corridors for aid convoys|restore the water supply"""),
-            split("""
+                    reunite the families of the displaced|open corridors for aid convoys|restore the water supply"""), split("""
                     train teachers for rural schools|pay grants to visiting students|protect museums from looting|\
                     translate textbooks into minority languages|link the laboratories of our universities|\
                     teach trades to unemployed young people|preserve the archives of the old courts"""));

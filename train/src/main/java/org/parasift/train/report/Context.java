@@ -70,7 +70,8 @@ public final class Context {
         repeats(row, "before", "repeats ", "appears in ")
                 .ifPresent(how -> facts.add(how + naming.apply(article, similar.mostSimilar(paragraph, 0, paragraph))));
         repeats(row, "after", "is repeated by ", "appears again in ")
-                .ifPresent(how -> facts.add(how + naming.apply(article, similar.mostSimilar(paragraph, paragraph + 1, last))));
+                .ifPresent(how ->
+                        facts.add(how + naming.apply(article, similar.mostSimilar(paragraph, paragraph + 1, last))));
         boolean before = is(row, "neighbours:before-headline");
         boolean after = is(row, "neighbours:after-headline");
         if (before && after) {

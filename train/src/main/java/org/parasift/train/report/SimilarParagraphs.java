@@ -30,8 +30,8 @@ final class SimilarParagraphs {
 
     SimilarParagraphs(Article article) {
         for (int i = 0; i < article.paragraphs().size(); i++) {
-            Set<String> own = new HashSet<>(
-                    List.of(BETWEEN_WORDS.split(article.text(i).toLowerCase(Locale.ROOT), -1)));
+            Set<String> own =
+                    new HashSet<>(List.of(BETWEEN_WORDS.split(article.text(i).toLowerCase(Locale.ROOT), -1)));
             words.add(own);
             byAllWords.computeIfAbsent(own, all -> new ArrayList<>()).add(i);
             for (String word : own) {

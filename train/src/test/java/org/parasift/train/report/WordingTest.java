@@ -2,8 +2,8 @@ package org.parasift.train.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.EnumSet;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -102,8 +102,8 @@ class WordingTest {
         for (int i = 0; i < 3000; i++) {
             lines.add("Posted by the reader " + Integer.toString(i, 26).replaceAll("\\d", "z$0z") + " in the forum");
         }
-        lines.addAll(List.of("Posted by the reader Amina in Oman", "Posted by the reader in the forum"));
-        lines.addAll(List.of("Posted by the reader Amina in Oman today", "Posted by the reader in the forum"));
+        lines.addAll(List.of("Posted by the reader Amina in Oman", "Posted by the reader on the blog"));
+        lines.addAll(List.of("Posted by the reader Amina in Oman today", "Posted by the reader on the blog"));
         IntFunction<List<String>> context = new Context().of(Article.of("a", lines));
         assertThat(context.apply(3002)).anyMatch(fact -> fact.endsWith("of it appears in paragraph 3000"));
         assertThat(context.apply(3003)).contains("repeats paragraph 3001");

@@ -22,7 +22,8 @@ final class ScreenReaderNotes {
             """, Pattern.COMMENTS);
 
     /** Every match of {@link #CLASS} contains one of these, which are much faster to search for. */
-    private static final List<String> CLASS_PARTS = List.of("sr", "visually", "screen", "invisible", "assistive", "a11y");
+    private static final List<String> CLASS_PARTS =
+            List.of("sr", "visually", "screen", "invisible", "assistive", "a11y");
 
     /** A class that applies only to some screen sizes, as in {@code max-sm:sr-only} or {@code md:not-sr-only}. */
     private static final Pattern CONDITIONAL = Pattern.compile("(?<!focus):(not-)?sr-only|only@");
@@ -60,7 +61,8 @@ final class ScreenReaderNotes {
         String names = classes.toLowerCase(Locale.ROOT);
         for (String part : CLASS_PARTS) {
             if (names.contains(part)) {
-                return CLASS.matcher(names).find() && !CONDITIONAL.matcher(names).find();
+                return CLASS.matcher(names).find()
+                        && !CONDITIONAL.matcher(names).find();
             }
         }
         return false;
@@ -68,7 +70,8 @@ final class ScreenReaderNotes {
 
     private static boolean hasNoteStyle(String style) {
         return STYLE.matcher(style).find()
-                || (ONE_PIXEL.matcher(style).find() && CUTS_OVERFLOW.matcher(style).find());
+                || (ONE_PIXEL.matcher(style).find()
+                        && CUTS_OVERFLOW.matcher(style).find());
     }
 
     /** Searches in one direction, through the enclosing inline elements, until the line ends. */
