@@ -58,7 +58,9 @@
     <palantir-java-format.version>2.81.0</palantir-java-format.version>
 
     <!-- Random texts that the tokenizer and ICU4J must agree on. -->
-    <parasift.differential>20000</parasift.differential>
+    <parasift.differential>2000</parasift.differential>
+    <!-- Multiplies the number of random cases in the other costly property tests. -->
+    <parasift.caseFactor>1</parasift.caseFactor>
 
     <!-- Replaying fuzz inputs needs neither instrumentation nor Jazzer's native libraries. -->
     <jazzer.hooks>false</jazzer.hooks>
@@ -506,6 +508,7 @@
           <systemPropertyVariables>
             <parasift.root>${maven.multiModuleProjectDirectory}</parasift.root>
             <parasift.differential>${parasift.differential}</parasift.differential>
+            <parasift.caseFactor>${parasift.caseFactor}</parasift.caseFactor>
             <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
           </systemPropertyVariables>
         </configuration>
@@ -718,11 +721,20 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds the tests tagged slow and the SBOMs. -->
+    <!-- Adds the few slow tests that are also tagged ci. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <excludedGroups>slow &amp; !ci</excludedGroups>
+      </properties>
+    </profile>
+    <!-- Adds the tests tagged slow, ten times as many random cases, and the SBOMs. -->
     <profile>
       <id>slow</id>
       <properties>
         <excludedGroups/>
+        <parasift.differential>20000</parasift.differential>
+        <parasift.caseFactor>10</parasift.caseFactor>
         <sbom.phase>verify</sbom.phase>
       </properties>
     </profile>

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the built-in model on the Markdown that scrapers write. */
 class MarkdownCleaningTest {
+    private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
+
     private static final String LEAD = """
             # Peru and Ecuador reopen border bridge
 
@@ -198,7 +200,7 @@ class MarkdownCleaningTest {
     void whatRemainsIsWellFormed() {
         Parser parser =
                 Parser.builder().extensions(List.of(TablesExtension.create())).build();
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 30 * CASE_FACTOR; seed++) {
             Random random = new Random(seed);
             String page = random.ints(2 + random.nextInt(8), 0, 3)
                     .mapToObj(kind -> List.of(STORY_BLOCKS, BOILERPLATE_BLOCKS, List.of(END, PROMPT))

@@ -20,6 +20,8 @@ import org.parasift.text.ParagraphSplitter;
 
 /** The properties that hold for every kind of input, because all share one table and one order of passes. */
 class PassesTest {
+    private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
+
     private static final String ON_TOPIC = """
             The foreign ministers of the two countries signed a ceasefire on Monday, ending six weeks of border fighting.
             United Nations observers will monitor the withdrawal of the troops, the Security Council said.
@@ -65,7 +67,7 @@ class PassesTest {
         long seed = 11;
         Random random = new Random(seed);
         int input = 0;
-        for (int step = 0; step < 600; step++) {
+        for (int step = 0; step < 60 * CASE_FACTOR; step++) {
             // Stay with an input for several steps, so that cached results are used.
             input = random.nextInt(4) == 0 ? random.nextInt(pages.size()) : input;
             WebPage page = pages.get(input);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +170,7 @@ class ScrapedPagesTest {
                 "'Yes. "
             })
     @Timeout(60)
+    @Tag("slow")
     void repetitiveInputDoesNotTakeQuadraticTime(String part) {
         Article article = ParagraphSplitter.split("", part.repeat(40_000) + "\n\n[1]: /b");
         assertThat(ParagraphClassifier.builtIn().classifySegments(article)).isNotEmpty();

@@ -18,6 +18,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
@@ -44,6 +45,8 @@ import org.parasift.cli.command.Verbs;
 
 /** The rules of docs/internals/architecture.md that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
+@ArchTag("ci")
 class ArchitectureTest {
     private static final String LEGACY = "org.parasift.classify.internal.legacy";
     private static final String[] IO = {"org.parasift.io..", "org.parasift.train.io.."};

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,8 @@ class EndToEndIT {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void trainsOnTheSeedsAndCleansWithTheNewModel() throws IOException, InterruptedException {
         Run train = Run.java(folder, "-jar", JAR, "train");
         assertThat(train.code()).as(train.err()).isZero();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Time grows with the text and not with its square: whatever is repeated is read in a second or so, where looking back at
  * all of it for every repetition would take many minutes.
  */
+@Tag("slow")
 class GrowthTest {
     private static final int SIZE = 1 << 18;
     private static final Duration LIMIT = Duration.ofSeconds(60);

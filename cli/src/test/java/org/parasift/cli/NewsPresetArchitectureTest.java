@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import org.parasift.train.news.NewsPreset;
@@ -12,6 +13,8 @@ import org.parasift.train.news.internal.builtin.Stage;
 
 /** Training on a user's articles can be read and changed without the code that only the built-in model needs. */
 @AnalyzeClasses(packages = "org.parasift.train", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
+@ArchTag("ci")
 class NewsPresetArchitectureTest {
     @ArchTest
     static final ArchRule newsPresetDoesNotDependOnBuiltInEvenIndirectly = noClasses()

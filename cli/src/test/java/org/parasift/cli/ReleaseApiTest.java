@@ -20,11 +20,14 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs written against release 0.1.0 still compile and run. What they use stands in {@code release-0.1.0}. */
+@Tag("slow")
+@Tag("ci")
 class ReleaseApiTest {
     private static final Path PROGRAMS = Release.FOLDER.resolve("programs");
 

@@ -28,6 +28,7 @@ import org.parasift.text.Article;
 import org.parasift.train.internal.settings.Settings;
 
 /** Tests {@code train --shipped} with its settings and cache, on tiny synthetic data. All tests share one warm cache. */
+@Tag("slow")
 class RetrainingTest {
     @TempDir
     static Path shared;
@@ -76,6 +77,7 @@ class RetrainingTest {
     }
 
     @Test
+    @Tag("ci")
     void allStagesTogetherGiveAWorkingModel() throws IOException {
         assertThat(computed(first))
                 .isEqualTo(
@@ -101,6 +103,7 @@ class RetrainingTest {
     }
 
     @Test
+    @Tag("ci")
     void anUnchangedRunComputesNothingAndGivesTheSameBytes() throws IOException {
         assertThat(computed(train(shared, output(), "", "--cache", cache()))).isEmpty();
         assertThat(output()).hasSameBinaryContentAs(shared.resolve("first.psm"));
@@ -116,7 +119,6 @@ class RetrainingTest {
         assertRepeats(setting, stages);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             omitted-rules = story-sentence       | segments
@@ -144,7 +146,6 @@ class RetrainingTest {
     }
 
     /** The first change trains on cached word vectors, and the second on a cached first stage. */
-    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"first-stage.boilerplate.depth = 2", "second-stage.boilerplate.depth = 2"})
     void aPartlyCachedRunEqualsAnUncachedOne(String setting) throws IOException {
@@ -155,7 +156,6 @@ class RetrainingTest {
         assertThat(output()).hasSameBinaryContentAs(uncached);
     }
 
-    @Tag("slow")
     @Test
     void theSeedOptionOverridesTheFileAndRepeatsAllButReading() throws IOException {
         assertThat(computed(train(shared, output(), "seed = 2", "--seed", 3, "--cache", cache())))
@@ -172,7 +172,6 @@ class RetrainingTest {
     }
 
     @Test
-    @Tag("slow")
     void anAddedLabelFileRepeatsEverything() throws IOException {
         writeFiles(folder);
         Files.writeString(

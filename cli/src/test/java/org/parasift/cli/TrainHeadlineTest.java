@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.output.Console;
@@ -29,6 +30,7 @@ class TrainHeadlineTest {
     }
 
     @Test
+    @Tag("slow")
     void articlesThatTrainedTheStartingModelGiveNoScore() {
         Path first = root.resolve("first.psm");
         train(Console.Terminal.NONE, "", Run.SEEDS, "-o", first);

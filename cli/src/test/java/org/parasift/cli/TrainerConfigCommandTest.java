@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class TrainerConfigCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"random-forest.xml", "libsvm.xml"})
+    @Tag("slow")
     void otherModelsAreSavedInTribuosFormat(String config) throws IOException {
         Run run = train(config, "m.psm");
         assertThat(run.out()).as(run.err()).contains("accuracy", "m.tribuo", "protobuf");

@@ -263,6 +263,7 @@ class FeatureExtractorTest {
     /** Linear code takes a second or two. Comparing all 125 billion pairs of lines would take many minutes. */
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("slow")
     void aPageOfManyEqualLinesIsNotQuadratic() {
         Article article = ParagraphSplitter.split("a", "the same line again\n".repeat(500_000));
         FeatureExtractor extractor = FeatureRecipe.articles().compile();

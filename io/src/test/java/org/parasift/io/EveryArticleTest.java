@@ -21,6 +21,8 @@ import org.parasift.io.document.ReadOptions;
 
 /** Every article in the input is either read as its own record or reported as skipped. */
 class EveryArticleTest {
+    private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
+
     private static final Pattern MARK = Pattern.compile("#\\d+#");
     private static final String STORY =
             " The envoys of both countries met in Malmö {on Monday} to discuss the terms of a lasting ceasefire.";
@@ -30,7 +32,7 @@ class EveryArticleTest {
 
     @Test
     void inNestedJson() throws IOException {
-        for (int seed = 0; seed < 500; seed++) {
+        for (int seed = 0; seed < 50 * CASE_FACTOR; seed++) {
             begin(seed);
             String json = json(4, pick("text", "body", "content"));
             assertThat(check(seed, json, "a.json")).isGreaterThan(0);
@@ -39,7 +41,7 @@ class EveryArticleTest {
 
     @Test
     void inNestedXml() throws IOException {
-        for (int seed = 0; seed < 500; seed++) {
+        for (int seed = 0; seed < 50 * CASE_FACTOR; seed++) {
             begin(seed);
             String xml = pick("<?xml version='1.0'?>", "") + several(() -> xml(3), "\n");
             assertThat(check(seed, xml, "a.xml")).as(xml).isEqualTo(articles);
@@ -48,7 +50,7 @@ class EveryArticleTest {
 
     @Test
     void inCollectionsOfBareXmlTexts() throws IOException {
-        for (int seed = 0; seed < 500; seed++) {
+        for (int seed = 0; seed < 50 * CASE_FACTOR; seed++) {
             begin(seed);
             String xml = element("corpus", bareTexts(3, pick("text", "news", "bericht", "article", "body")));
             assertThat(check(seed, xml, "a.xml")).as(xml).isEqualTo(articles);

@@ -31,6 +31,8 @@ import org.parasift.train.io.RecordOptions;
 
 /** The same records give the same results as CSV, JSONL, xlsx and Parquet. */
 class SameRecordsTest {
+    private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
+
     private static final List<String> WORDS =
             List.of("talks", "Malmö", "\"truce\"", "1,200", "a;b", "R&D", "x|y", "停火", "🕊", "it's", "None", "=", "\\");
     private static final List<String> TEXT_NAMES =
@@ -44,7 +46,7 @@ class SameRecordsTest {
 
     @Test
     void wholeTexts() throws IOException {
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < 6 * CASE_FACTOR; seed++) {
             random = new Random(seed);
             boolean ids = random.nextBoolean();
             List<List<String>> table = new ArrayList<>();
@@ -63,7 +65,7 @@ class SameRecordsTest {
 
     @Test
     void paragraphRowsInAnyOrder() throws IOException {
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < 6 * CASE_FACTOR; seed++) {
             random = new Random(seed);
             List<List<String>> table = new ArrayList<>();
             Map<String, List<String>> articles = new LinkedHashMap<>();

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,8 @@ import org.parasift.train.io.JsonObject;
 
 /** Cleans web pages with the built-in markup model. */
 class WebPagesTest {
+    private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
+
     private static final ArticleCleaner CLEANER = ArticleCleaner.builtIn();
 
     private static final String HEADLINE = "Armenia and Azerbaijan agree to open a border crossing";
@@ -268,7 +271,7 @@ class WebPagesTest {
                 "x",
                 ENGLISH.get(0),
                 JAPANESE.get(0));
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 30 * CASE_FACTOR; seed++) {
             Random random = new Random(seed);
             WebPage page = ArticleIO.fromHtml(random.ints(random.nextInt(60), 0, pieces.size())
                     .mapToObj(pieces::get)
@@ -283,6 +286,7 @@ class WebPagesTest {
     }
 
     @Test
+    @Tag("slow")
     void handlesDeepNesting() {
         String html = "<div class=a><span>x</span>".repeat(20_000) + paragraphs(GERMAN);
         assertThat(ArticleIO.fromHtml(html).article().paragraphs()).hasSize(20_003);

@@ -22,10 +22,12 @@ import org.apache.spark.launcher.JavaModuleOptions;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.DataTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A corpus from files to files. */
+@Tag("slow")
 class ClassifyCorpusTest {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -33,6 +35,7 @@ class ClassifyCorpusTest {
     Path folder;
 
     @Test
+    @Tag("ci")
     void seedsGetTheSameResultAsOnTheCommandLine() throws Exception {
         assertSameAsCommandLine(Local.PROJECT.resolve("seeds"));
     }
@@ -378,6 +381,7 @@ class ClassifyCorpusTest {
     }
 
     @Test
+    @Tag("ci")
     void optionsOfTheVirtualMachineAreThoseThatSparkAsksFor() throws Exception {
         List<String> wanted = Arrays.stream(JavaModuleOptions.defaultModuleOptionArray())
                 .filter(option -> !option.contains("incubator")) // for linear algebra, with a warning at every start

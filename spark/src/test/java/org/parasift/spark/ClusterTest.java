@@ -26,6 +26,7 @@ import org.apache.spark.internal.io.FileNameSpec;
 import org.apache.spark.serializer.KryoSerializer;
 import org.apache.spark.sql.execution.datasources.SQLHadoopMapReduceCommitProtocol;
 import org.apache.spark.util.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.parasift.train.io.Notices;
 import scala.reflect.ClassTag;
 
 /** Conditions of real clusters, simulated on this machine. */
+@Tag("slow")
 class ClusterTest {
     @TempDir
     Path folder;

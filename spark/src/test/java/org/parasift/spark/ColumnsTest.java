@@ -13,6 +13,7 @@ import org.apache.spark.ml.PipelineStage;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.DecisionPolicy;
@@ -20,6 +21,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 
 /** Functions of SQL and the stage of a pipeline. */
+@Tag("slow")
 class ColumnsTest {
     @TempDir
     Path folder;
@@ -38,6 +40,7 @@ class ColumnsTest {
     }
 
     @Test
+    @Tag("ci")
     void functionsOfSqlJudgeAndClean() throws Exception {
         SqlFunctions.register(Local.SPARK);
         texts().createOrReplaceTempView("articles");
@@ -84,6 +87,7 @@ class ColumnsTest {
     }
 
     @Test
+    @Tag("ci")
     void onlyTheCommandClassUsesTheCli() throws Exception {
         try (Stream<Path> sources = Files.list(Local.PROJECT.resolve("spark/src/main/java/org/parasift/spark"))) {
             assertThat(sources.filter(file -> !file.endsWith("ClassifyCorpus.java")))

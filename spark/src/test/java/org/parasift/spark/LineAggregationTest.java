@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
 /** Compares Spark's aggregates with the library's. */
+@Tag("slow")
 class LineAggregationTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7})

@@ -9,11 +9,13 @@ import java.util.List;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.train.io.JsonObject;
 
 /** Markdown output in the job and the stage. */
+@Tag("slow")
 class MarkdownTest {
     private static final String STORY = "Russia and Ukraine exchanged 200 prisoners of war on Friday after %s in"
             + " Istanbul, where their foreign ministers also discussed a ceasefire.";

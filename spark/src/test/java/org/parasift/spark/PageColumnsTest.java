@@ -8,10 +8,12 @@ import java.util.List;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Web pages get the markup model and their declared metadata on Spark. */
+@Tag("slow")
 class PageColumnsTest {
     private static final String STORY =
             "Le port a rouvert lundi matin après trois jours de tempête, a annoncé la préfecture dans un communiqué.";

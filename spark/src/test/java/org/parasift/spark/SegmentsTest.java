@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
@@ -19,6 +20,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.io.JsonObject;
 
 /** Boilerplate inside a line, in the job, the SQL functions and the stage. */
+@Tag("slow")
 class SegmentsTest {
     private static final String STORY =
             "The striker scored twice in the second half as United beat City 3-1 in the league"

@@ -15,10 +15,12 @@ import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.apache.spark.sql.types.StructType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests templates and the drop threshold in the pipeline stage and the SQL functions. */
+@Tag("slow")
 class TemplateColumnsTest {
     /** The model alone keeps this line, so only a template removes it. */
     private static final String LAST_LINE =

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Link;
@@ -33,6 +34,7 @@ import org.parasift.io.TemplateFile;
 import org.parasift.text.ParagraphSplitter;
 
 /** Tests {@code --learn-templates}, {@code --templates} and {@code --drop-threshold}. */
+@Tag("slow")
 class TemplatesTest {
     @TempDir
     static Path shared;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
@@ -187,6 +188,7 @@ class TrainRunTest {
 
     /** Twelve stories, each on twenty sites below a line of the site; the label of a paragraph is that of its copies. */
     @Test
+    @Tag("slow")
     void tossedLabelsCannotBeLearnedHoweverOftenAStoryIsCopied() throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         List<String> story = new ArrayList<>();

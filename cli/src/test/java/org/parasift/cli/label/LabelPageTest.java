@@ -45,6 +45,7 @@ class LabelPageTest {
     }
 
     @Test
+    @Tag("ci")
     void keyboardLabelsAreSaved() throws IOException, InterruptedException {
         Path labels = folder.resolve("labels.csv");
         try (Served served = Served.start(labels, articles());

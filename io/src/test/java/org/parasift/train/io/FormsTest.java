@@ -23,6 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random records, written in a random ordinary form, are the same records when they are read. */
 class FormsTest {
+    private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
+
     private static final List<String> WORDS = List.of(
             "talks",
             "Iran",
@@ -49,7 +51,7 @@ class FormsTest {
 
     static List<Integer> seeds() {
         List<Integer> seeds = new ArrayList<>();
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 30 * CASE_FACTOR; seed++) {
             seeds.add(seed);
         }
         return seeds;

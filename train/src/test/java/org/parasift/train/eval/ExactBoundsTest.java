@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,7 @@ class ExactBoundsTest {
     /** Errors hit runs of paragraphs: single ones, or whole articles. */
     @ParameterizedTest
     @CsvSource({"30, 1, 1, 0.95", "100, 1, 1, 0.99", "20, 10, 1, 0.99", "20, 10, 10, 0.95", "50, 10, 10, 0.95"})
+    @Tag("slow")
     void intervalsContainAHighTrueScore(int articles, int paragraphs, int run, double accuracy) {
         SplittableRandom random = new SplittableRandom(1);
         List<Scores> trials = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class GroupedShareTest {
     /** Lengths are log-normal. A spread of 0.5 resembles news articles, 0.7 scraped pages, and 1.2 whole sites. */
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.5, 0.7, 1.2})
+    @Tag("slow")
     void theBoundHoldsForLogNormalLengths(double spread) {
         assertCoverage(lengths(spread));
     }
@@ -28,6 +30,7 @@ class GroupedShareTest {
     /** The other articles have exactly or about 15 paragraphs. */
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.3})
+    @Tag("slow")
     void theBoundHoldsIfTwoPercentOfArticlesHaveTwoHundredParagraphs(double spread) {
         double[] lengths = lengths(spread);
         Arrays.fill(lengths, lengths.length * 98 / 100, lengths.length, 200);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ class IntervalsTest {
     private static final int TRIALS = 200;
 
     @Test
+    @Tag("slow")
     void theyHoldForFiftyArticlesAndForFive() {
         assertThat(held(50)).isBetween(0.91, 0.99);
         assertThat(held(5)).isGreaterThanOrEqualTo(0.95);

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,6 +115,7 @@ class PairedComparisonTest {
     /** Both models err alike, more in some articles than in others: whoever is called better, it is wrong. */
     @ParameterizedTest
     @CsvSource({"1, 40", "5, 40", "10, 200", "50, 80"})
+    @Tag("slow")
     void ofTwoEqualModelsOneIsSeldomCalledBetter(int articles, int trials) {
         SplittableRandom random = new SplittableRandom(7L * articles);
         int claims = 0;

@@ -178,6 +178,7 @@ class TuningTest {
     /** Spam where the model is sure; where it is not, half of the articles have none of it. */
     @ParameterizedTest
     @CsvSource({"4, 50", "60, 4", "150, 4"})
+    @Tag("slow")
     void thePrecisionGuaranteeHolds(int articles, int paragraphs) {
         SplittableRandom random = new SplittableRandom(articles);
         int broken = 0;

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ class ExtractedRowsTest {
     /** A part of six labels that has five, in another order than all rows. */
     @ParameterizedTest
     @ValueSource(strings = {"logistic", "liblinear", "liblinear(loss=svm)", "naive-bayes"})
+    @Tag("slow")
     void partsGiveTheModelThatTheirRowsGiveAlone(String trainer) throws IOException {
         TrainerSpec spec = TrainerSpec.parse(trainer);
         List<Example> all = FitterTest.rows(120, 6);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class TrainerConfigTest {
             naive-bayes.json | '"trainer"'         | '"another name"'
             xgboost.xml      | '"50"'              | '"20"'
             """)
+    @Tag("slow")
     void exportedModelsLearnAndAreReproducible(String example, String from, String to) throws IOException {
         if (example.startsWith("xgboost")) {
             assumeXGBoost();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.SiteTemplates;
@@ -54,6 +55,7 @@ class CleaningReportTest {
     }
 
     @Test
+    @Tag("slow")
     void aLargeCorpusGivesASmallPageThatKeepsTheFrequentLines() {
         for (int i = 0; i < 210; i++) {
             StringBuilder text = new StringBuilder("Common advert\n");

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.DecisionPolicy;
@@ -89,6 +90,7 @@ class ReportTest {
     }
 
     @Test
+    @Tag("slow")
     void candidatesAreComparedBeforeTheDetails() throws IOException {
         Decisions decisions = new Decisions(10, 8, 0, 0, 10, 100);
         ModelSelection selection = new ModelSelection(
@@ -116,6 +118,7 @@ class ReportTest {
 
     /** Three articles: one with errors in the middle, one of which no row is sure. */
     @Test
+    @Tag("slow")
     void articlesAreCountedOnceAndThoseWithMostErrorsComeFirst() throws IOException {
         String story = ",on-topic,yes,The ministers of both countries met in the capital on Tuesday for talks.\n";
         Path csv = Files.writeString(

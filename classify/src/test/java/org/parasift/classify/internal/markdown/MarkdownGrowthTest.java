@@ -2,6 +2,7 @@ package org.parasift.classify.internal.markdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class MarkdownGrowthTest {
                 "a#␠ then ␊#␠#",
                 "```a␊ then ~~~␊",
             })
+    @Tag("slow")
     void repeatedSyntaxIsReadInSeconds(String first, String second) {
         assertThat(Markdown.read(repeated(first) + repeated(second)).blocks()).isNotEmpty();
     }

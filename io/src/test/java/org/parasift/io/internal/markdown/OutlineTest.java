@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,7 @@ class OutlineTest {
                 "<tr><td rowspan=0>a",
                 "<tr><td colspan=3 rowspan=999>a<td>b"
             })
+    @Tag("slow")
     void outputIsProportionalToRepeatedMarkup(String piece) {
         String html = (piece.matches("<t[dr].*") ? "<table>" : "") + piece.repeat(5000);
         String markdown = markdown(html, ADDRESS);

@@ -25,7 +25,8 @@ import org.parasift.text.Paragraph;
 
 /** Markdown changes only the form: parsed again, it has the words of the plain output, and no markup from the text. */
 class SameWordsTest {
-    private static final int SEEDS = Integer.getInteger("markdown.seeds", 3000);
+    private static final int SEEDS =
+            Integer.getInteger("markdown.seeds", 300 * Integer.getInteger("parasift.caseFactor", 1));
     private static final String ADDRESS = "https://news.example/world/story.html";
 
     private static final List<String> BLOCKS = List.of(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Link;
@@ -79,6 +80,7 @@ class StageCacheTest {
 
     /** Some bytes of a ZIP file, such as its dates, do not matter. */
     @Test
+    @Tag("slow")
     void noChangedByteGivesAWrongResult() throws IOException {
         run("one");
         Path entry = entries().get(0);
