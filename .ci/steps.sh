@@ -1,5 +1,17 @@
 # Shared by the scripts in this folder, which define each step as a function named step_NAME.
 
+# A temporary folder for the steps.
+work=$(mktemp -d)
+trap clean_up EXIT
+
+clean_up() {
+    local job
+    for job in $(jobs -p); do
+        kill -- "-$job" 2>/dev/null || true
+    done
+    rm -rf "$work"
+}
+
 # Runs the named steps in order, and prints the time of each.
 run_steps() {
     local step start
@@ -9,4 +21,27 @@ run_steps() {
         "step_$step"
         echo "== $step took $((SECONDS - start)) s"
     done
+}
+
+# Runs the named steps in the background, in a process group that ends with the script.
+start_steps() {
+    set -m
+    run_steps "$@" >"$work/$1.log" 2>&1 </dev/null &
+    set +m
+    echo $! >"$work/$1.pid"
+}
+
+# Waits for the background steps that start with the named one, prints their output, and fails if one of them did.
+finish_steps() {
+    local code=0
+    wait "$(cat "$work/$1.pid")" || code=$?
+    cat "$work/$1.log"
+    return "$code"
+}
+
+install_chromium() {
+    if ! command -v chromium >/dev/null && command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
+        { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends chromium; } \
+            >/dev/null 2>&1 || echo "Chromium is unavailable; browser tests will fail"
+    fi
 }
