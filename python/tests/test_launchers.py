@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from parasift import _java
+from parasift import _class_cache, _java
 from samples import PROJECT
 
 pytestmark = pytest.mark.skipif(os.name == "nt", reason="needs a POSIX shell")
@@ -25,9 +25,6 @@ PYTHON_ONLY = {
     "-XX:+IgnoreUnrecognizedVMOptions",
     "-XX:-UsePerfData",
     "-Dfile.encoding=UTF-8",
-    "-Xlog:disable",
-    "-Xlog:all=warning:stderr",
-    "-XX:+DisplayVMOutputToStderr",
 }
 LINUX_ONLY = {"-XX:+UseTransparentHugePages"}
 
@@ -171,6 +168,25 @@ def test_windows_has_the_same_options_for_small_input() -> None:
     assert windows_options("clean", has_small_input=True) == shell_options("clean", [__file__])
 
 
+@pytest.mark.parametrize(("version", "suffix"), [(17, ".jsa"), (25, ".aot")])
+def test_a_class_cache_is_loaded_with_the_same_options(version, suffix, tmp_path, monkeypatch) -> None:
+    cache = tmp_path / f"cache{suffix}"
+    cache.write_text("x")
+    monkeypatch.setattr(_class_cache, "release_version", lambda java: version)
+    monkeypatch.setattr(_class_cache, "_find", lambda stem, suffix: cache)
+    expected = _class_cache.options(str(tmp_path / "bin/java"), cache)
+    assert ("-XX:-AOTAdapterCaching" in expected) == (suffix == ".aot")
+
+    command = shell_command("inspect", [])
+    command[2] = command[2].replace("&& start", f"&& shared_classes() {{ classes='{cache}'; }} && start")
+    with_cache = jvm_options(subprocess.check_output(command, text=True).splitlines())
+    assert with_cache - shell_options("inspect") == set(expected)
+
+    batch = (PROJECT / "dist/src/main/lib/class-cache.cmd").read_text(encoding="utf-8").replace('"', "")
+    batch = batch.replace(" -XX:+VerifySharedSpaces", "")  # the other launchers verify the cache themselves
+    assert f"set OPTIONS={' '.join(expected).replace(str(cache), '%CACHE%')}\n" in batch
+
+
 def assert_same_options(command: str) -> None:
     expected = shell_options(command)
     assert python_options(command) - PYTHON_ONLY == expected
@@ -187,8 +203,7 @@ def shell_options(command: str, arguments=("/dev/null",)) -> set[str]:
 
 
 def python_options(command: str, arguments=("/dev/null",)) -> set[str]:
-    # The client sends Java's log to standard error.
-    return jvm_options([word.replace("=off:stderr", "=off") for word in _java.command([command, *arguments])])
+    return jvm_options(_java.command([command, *arguments]))
 
 
 def windows_options(command: str, has_small_input: bool = False) -> set[str]:

@@ -91,7 +91,10 @@ def test_the_first_use_creates_a_cache_and_damage_to_it_is_harmless(tmp_path, mo
     cache.chmod(0o600)
     recreated = []
     monkeypatch.setattr(_class_cache, "_create", lambda *arguments: recreated.append(arguments))
-    os.truncate(cache, cache.stat().st_size // 2)
+    size = cache.stat().st_size
+    os.truncate(cache, size // 2)
+    assert _class_cache._find(cache.with_name(cache.name.partition("-")[0]), cache.suffix) is None
+    os.truncate(cache, size)  # appends zeros
     assert clean() == expected
     assert [loads_cache(command) for command in started] == [False, True, False, False]
     assert len(recreated) == 1

@@ -16,6 +16,8 @@ _FIRST_AOT_VERSION = 25
 _MAX_CACHES = 8  # each virtual environment has its own
 _ABANDONED_SECONDS = 300
 _OPTION_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+# Before 25.0.5, Java runs cached machine code even on a processor that lacks its instructions (JDK-8388703).
+_PORTABLE_AOT = ("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching")
 
 
 def options(java: str, jar: Path) -> list[str]:
@@ -36,7 +38,7 @@ def options(java: str, jar: Path) -> list[str]:
     except (OSError, RuntimeError):  # the latter if there is no home folder
         return []
     if aot:
-        return [f"-XX:AOTCache={cache}", "-Xlog:aot*=off,cds*=off:stderr"]
+        return [f"-XX:AOTCache={cache}", *_PORTABLE_AOT, "-Xlog:aot*=off,cds*=off:stderr"]
     return [f"-XX:SharedArchiveFile={cache}", "-Xshare:auto", "-Xlog:cds*=off:stderr"]
 
 
@@ -53,9 +55,17 @@ def _checksum(java: str, jar: Path) -> int:
 
 
 def _find(stem: Path, suffix: str) -> Path | None:
-    """Returns the cache whose name ends with its size. A truncated file would crash Java."""
+    """Returns the cache whose name ends with its size and CRC. A damaged file would crash Java."""
     caches = stem.parent.glob(f"{stem.name}-*{suffix}")
-    return next((cache for cache in caches if cache.stem == f"{stem.name}-{cache.stat().st_size}"), None)
+    return next((cache for cache in caches if cache.stem == f"{stem.name}-{_size_and_crc(cache)}"), None)
+
+
+def _size_and_crc(file: Path) -> str:
+    crc = 0
+    with file.open("rb") as content:
+        while block := content.read(1 << 18):
+            crc = zlib.crc32(block, crc)
+        return f"{content.tell()}.{crc}"
 
 
 def _create(java: str, jar: Path, stem: Path, suffix: str, option: str) -> None:

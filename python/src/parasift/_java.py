@@ -17,7 +17,7 @@ _COMMON_OPTIONS = (
     "-Dfile.encoding=UTF-8",  # for argument files
     "-Dsun.misc.unsafe.memory.access=allow",
     # By default, Java warns on standard output.
-    "-Xlog:disable",
+    "-Xlog:all=off:stdout",
     "-Xlog:all=warning:stderr",
     "-XX:+DisplayVMOutputToStderr",
 )

@@ -19,8 +19,8 @@ if "%RUN%"=="long" set PARASIFT_ARGUMENTS=%*
 if "%RUN%"=="long" call "%HOME%\lib\small-input.cmd"
 if "%RUN%"=="long" if not errorlevel 1 set "RUN=short"
 set "HEAP="
-if defined COLLECTOR if "%RUN%"=="short" set "HEAP=-XX:MaxNewSize=32m -Xlog:gc+ergo=off"
-if defined COLLECTOR if "%~1"=="train" set "HEAP=-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off"
+if defined COLLECTOR if "%RUN%"=="short" set "HEAP=-XX:MaxNewSize=32m -Xlog:gc+ergo=off:stderr"
+if defined COLLECTOR if "%~1"=="train" set "HEAP=-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off:stderr"
 for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do (
     if defined %%V set %%V| findstr /l "NewRatio MaxNewSize MinHeapFreeRatio PretenureSizeThreshold" >nul && set "HEAP="
 )
@@ -37,4 +37,6 @@ for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAV
 )
 set "CLASSES="
 if defined USE_CACHE call "%HOME%\lib\class-cache.cmd"
-"%JAVA%" %COMPILER% %COLLECTOR% %HEAP% %CLASSES% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*
+rem By default, Java warns on standard output, among the results.
+set "LOGGING=-Xlog:all=off:stdout -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStderr"
+"%JAVA%" %LOGGING% %COMPILER% %COLLECTOR% %HEAP% %CLASSES% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*

@@ -18,12 +18,13 @@ set "STEM=%~dp0%NAME%"
 rem The log marks an attempt, so that a failed one does not delay every run.
 if not exist "%STEM%.log" call :store
 
-rem The name includes the file's size, because a truncated file crashes Java.
+rem The name includes the file's size, because a truncated file crashes Java. An empty file records a failure.
+rem A batch file cannot compute the checksum that follows the size, so Java verifies the content.
 set "CACHE="
-for %%F in ("%STEM%-*.%TYPE%") do if "%%~nxF"=="%NAME%-%%~zF.%TYPE%" set "CACHE=%%~fF"
+for %%F in ("%STEM%-*.%TYPE%") do for %%N in ("%%~nF") do if "%%~nN"=="%NAME%-%%~zF" if not "%%~zF"=="0" set "CACHE=%%~fF"
 if not defined CACHE exit /b
-set OPTIONS="-XX:SharedArchiveFile=%CACHE%" -Xshare:auto "-Xlog:cds*=off"
-if "%TYPE%"=="aot" set OPTIONS="-XX:AOTCache=%CACHE%" "-Xlog:aot*=off,cds*=off"
+set OPTIONS="-XX:SharedArchiveFile=%CACHE%" -XX:+VerifySharedSpaces -Xshare:auto "-Xlog:cds*=off:stderr"
+if "%TYPE%"=="aot" set OPTIONS="-XX:AOTCache=%CACHE%" -XX:+VerifySharedSpaces -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching "-Xlog:aot*=off,cds*=off:stderr"
 endlocal & set CLASSES=%OPTIONS%
 exit /b
 
@@ -35,6 +36,6 @@ rem Later runs share the cache.
 for %%V in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set "%%V="
 set "OPTION=-XX:ArchiveClassesAtExit"
 if "%TYPE%"=="aot" set "OPTION=-XX:AOTCacheOutput"
-"%JAVA%" -XX:+UseSerialGC "%OPTION%=%STEM%.new" -cp "%PROGRAM%" org.parasift.cli.CommonRuns <nul >>"%STEM%.log" 2>&1
-if exist "%STEM%.new" for %%F in ("%STEM%.new") do move /y "%%~F" "%STEM%-%%~zF.%TYPE%" >nul 2>nul
+mkdir "%STEM%.new" 2>nul
+"%JAVA%" -XX:+UseSerialGC -cp "%PROGRAM%" org.parasift.cli.ClassCache %OPTION% "%STEM%.new" "%NAME%" ".%TYPE%" <nul >>"%STEM%.log" 2>&1
 exit /b

@@ -14,6 +14,13 @@ esac
 
 user_options="${JAVA_OPTS:-} ${PARASIFT_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
 
+# By default, Java warns on standard output, among the results. These options come first, so that later ones can override them.
+logging='-Xlog:all=off:stdout -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStderr'
+
+# An AOT cache would otherwise hold machine code, which Java before 25.0.5 also runs on a processor that lacks its instructions
+# (JDK-8388703). The cache is written with these options too, so a Java that does not know them gets no cache.
+portable_aot='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
+
 fail() {
     printf 'parasift: %s\n' "$1" >&2
     exit 1
@@ -51,7 +58,7 @@ java_options() {
 # The first run creates the file in the background, next to the jar or else in the user's cache; it is skipped if neither is
 # writable. Java accepts an archive only for a jar with the same path, size and date, and a newly extracted jar may be older than
 # the one it replaces. The archive's name therefore includes a checksum of these and of $libraries, the rest of the class path.
-# It also includes the archive's own size, because a truncated file crashes Java.
+# It also includes the archive's own checksum, because a damaged file crashes Java, in some cases even with -XX:+VerifySharedSpaces.
 shared_classes() {
     for word in $user_options; do
         case $word in # Java refuses to start with conflicting options
@@ -74,14 +81,18 @@ shared_classes() {
     [ -n "$sum" ] || return 0
     for folder in "${1%/*}" "${XDG_CACHE_HOME:-${HOME:-/nonexistent}/.cache}/parasift${1%/*}"; do
         for archive in "$folder/${1##*/}-$sum-"*"-$version.$type"; do
-            size=${archive#"$folder/${1##*/}-$sum-"}
-            if [ -n "$(find "$archive" -size "${size%%-*}c" 2>/dev/null)" ] && ! [ "$1" -nt "$archive" ]; then
+            check=$(cksum "$archive" 2>/dev/null) || continue
+            if [ "$archive" = "$folder/${1##*/}-$sum-${check%%[!0-9]*}-$version.$type" ] && ! [ "$1" -nt "$archive" ]; then
                 classes=$archive
                 return 0
             fi
         done
         if mkdir -p "$folder" 2>/dev/null && [ -w "$folder" ]; then
-            store_classes "$1" "$folder/${1##*/}" "$sum" "$version" "$type" </dev/null >/dev/null 2>&1 &
+            (
+                # A reader of the caller's pipes waits until they are closed. Without exec, dash would keep copies of them.
+                exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+                store_classes "$1" "$folder/${1##*/}" "$sum" "$version" "$type"
+            ) &
             return 0
         fi
     done
@@ -89,10 +100,12 @@ shared_classes() {
 
 # common_runs JAR FOLDER OPTION: runs the most common commands with an extra JVM option. Any output goes to FOLDER.
 common_runs() {
-    nice "$java" -XX:+UseSerialGC "$3" -cp "$1" org.parasift.cli.CommonRuns
+    case $3 in -XX:AOT*) portable=$portable_aot ;; *) portable= ;; esac
+    # shellcheck disable=SC2086 # options are words
+    nice "$java" -XX:+UseSerialGC $portable "$3" -cp "$1" org.parasift.cli.CommonRuns
 }
 
-# store_classes JAR STEM SUM VERSION TYPE: writes the classes that common_runs loads to STEM-SUM-SIZE-VERSION.TYPE, and deletes
+# store_classes JAR STEM SUM VERSION TYPE: writes the classes that common_runs loads to STEM-SUM-CHECK-VERSION.TYPE, and deletes
 # the archives that it replaces.
 store_classes() {
     work=$2-$3-$4.$5.new
@@ -107,7 +120,10 @@ store_classes() {
     option=-XX:ArchiveClassesAtExit
     [ "$5" != aot ] || option=-XX:AOTCacheOutput
     common_runs "$1" "$work" "$option=$work/$5"
-    [ ! -f "$work/$5" ] || mv -f "$work/$5" "$2-$3-$(($(wc -c <"$work/$5")))-$4.$5"
+    if check=$(cksum "$work/$5"); then
+        sync "$work/$5" # or a power failure could leave zeros under the final name
+        mv -f "$work/$5" "$2-$3-${check%%[!0-9]*}-$4.$5"
+    fi
     rm -rf "$work"
 }
 
@@ -178,15 +194,15 @@ tune_compiler() {
     esac
 }
 
-# tune_heap: adds the serial collector's options for $run. The JVM warns on standard output if a small heap cannot hold a young
-# generation of the given size.
+# tune_heap: adds the serial collector's options for $run. The JVM would warn if a small heap cannot hold a young generation of
+# the given size.
 tune_heap() {
     case $user_options in *NewRatio*) return 0 ;; esac
     case $run in
-        short) tune -XX:MaxNewSize=32m -Xlog:gc+ergo=off ;;
+        short) tune -XX:MaxNewSize=32m -Xlog:gc+ergo=off:stderr ;;
         # Training allocates large arrays. Put them straight into the old generation, and grow the heap only as needed.
         train)
-            tune -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off
+            tune -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off:stderr
             # Random access to the weights is up to 10% faster with large pages, which Linux may provide only on request.
             ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || tune -XX:+UseTransparentHugePages
             ;;
@@ -221,10 +237,11 @@ start() {
     # shellcheck disable=SC2086 # options are words
     set -- -Dparasift.root="$root" -Dparasift.seeds="$seeds" -Dparasift.terminal="$terminal" -Dparasift.columns="$columns" \
         $options -jar "$jar" "$@"
+    # shellcheck disable=SC2086
     case $classes in
-        *.aot) set -- "-XX:AOTCache=$classes" '-Xlog:aot*=off,cds*=off' "$@" ;;
-        *.jsa) set -- "-XX:SharedArchiveFile=$classes" -Xshare:auto '-Xlog:cds*=off' "$@" ;;
+        *.aot) set -- "-XX:AOTCache=$classes" $portable_aot '-Xlog:aot*=off,cds*=off:stderr' "$@" ;;
+        *.jsa) set -- "-XX:SharedArchiveFile=$classes" -Xshare:auto '-Xlog:cds*=off:stderr' "$@" ;;
     esac
     # shellcheck disable=SC2086
-    exec "$java" $tuning "$@"
+    exec "$java" $logging $tuning "$@"
 }

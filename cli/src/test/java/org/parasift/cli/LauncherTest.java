@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +36,9 @@ class LauncherTest {
             esac
             for arg; do
                 case $arg in
-                    -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) echo x >"${arg#*=}"; exit 0 ;;
+                    -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*)
+                        [ -z "${FAKE_GATE:-}" ] || cat "$FAKE_GATE"
+                        echo "$*" >"$0.stored"; echo x >"${arg#*=}"; exit 0 ;;
                     -XX:SharedArchiveFile=* | -XX:AOTCache=*) echo "${arg#*=}" >>"$0.log" ;;
                 esac
             done
@@ -178,15 +181,17 @@ class LauncherTest {
         assertThat(root.resolve("jdk/bin/java.log")).hasContent(third + "\n");
     }
 
-    @Test
-    void aTruncatedArchiveIsNotUsed() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "\0\0"})
+    void aTruncatedOrZeroedArchiveIsReplaced(String damaged) throws Exception {
         Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"17\"\n");
         launch(Map.of(), "classify");
         Path archive = storedClasses();
-        Files.writeString(archive, "x");
+        Files.writeString(archive, damaged);
+        long damagedAt = archive.toFile().lastModified();
         assertThat(launch(Map.of(), "classify").code()).isZero();
         assertThat(root.resolve("jdk/bin/java.log")).doesNotExist();
-        for (int i = 0; i < 600 && archive.toFile().length() != 2; i++) {
+        for (int i = 0; i < 600 && archive.toFile().lastModified() <= damagedAt; i++) {
             Thread.sleep(50);
         }
         assertThat(storedClasses()).hasContent("x\n").hasSize(2);
@@ -200,11 +205,43 @@ class LauncherTest {
         assertThat(cache.toString()).endsWith("-25.0.3+9.aot");
         Path arguments = root.resolve("jdk/bin/java.args");
         launch(Map.of(), "classify");
-        assertThat(arguments).content().contains("-XX:AOTCache=" + cache).doesNotContain("-Xshare");
+        assertThat(arguments)
+                .content()
+                .contains("-XX:AOTCache=" + cache, "-XX:-AOTAdapterCaching")
+                .doesNotContain("-Xshare");
+        assertThat(root.resolve("jdk/bin/java.stored")).content().contains("-XX:-AOTAdapterCaching");
         for (String option : List.of("-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "-XX:AOTMode=off", "@options")) {
             launch(Map.of("JDK_JAVA_OPTIONS", option), "classify");
             assertThat(arguments).content().doesNotContain("AOTCache");
         }
+    }
+
+    /** The archive is written only once the pipe has ended, so the test hangs if its writer holds the pipe open. */
+    @ParameterizedTest
+    @ValueSource(strings = {"classify", "spark"})
+    @Timeout(60)
+    void aPipeEndsWithoutWaitingForTheArchive(String command) throws Exception {
+        Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"17\"\n");
+        Path pipeline = folder.resolve("pipeline");
+        script(pipeline, """
+                mkfifo gate
+                FAKE_GATE=$PWD/gate sh "$@" 2>&1 3>&1 | cat
+                : >gate
+                while [ -n "$(find . -name '*.new' 2>&1)" ]; do sleep 0.05; done
+                """);
+        assertThat(launch(pipeline, folder, Map.of(), launcher.toString(), command)
+                        .out())
+                .contains(".jar");
+        assertThat(root.resolve("jdk/bin/java.stored")).exists();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clean", "bench", "spark"})
+    void javaWarnsOnStandardErrorUnlessTheUserSaysOtherwise(String command) throws Exception {
+        launch(Map.of("PARASIFT_JAVA_OPTS", "-Xlog:gc"), command);
+        assertThat(root.resolve("jdk/bin/java.args"))
+                .content()
+                .containsSubsequence("-Xlog:all=off:stdout -Xlog:all=warning:stderr", " -Xlog:gc ");
     }
 
     /** The archive beside the jar that is not among the known ones. It is made in the background. */
