@@ -2,13 +2,12 @@ package org.parasift.classify.internal.file;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,13 +54,13 @@ public final class Destination {
         return isOwnDescriptor(name, "2");
     }
 
-    /** Opens a stream without truncating it. Closing the result leaves standard output and standard error open. */
+    /** Opens a stream as a {@link DirectOutput}, without truncating it. Closing the result leaves standard output and standard error open. */
     public static OutputStream openStream(Path name) throws IOException {
         if (isStandardOutput(name)) {
-            return unclosable(FileDescriptor.out);
+            return unclosable(FileDescriptor.out, name);
         }
         if (isStandardError(name)) {
-            return unclosable(FileDescriptor.err);
+            return unclosable(FileDescriptor.err, name);
         }
         // Java cannot write to other descriptors by number. Linux opens their files anew, even the JVM's
         // own, which are open only for reading. The permissions of the link show how each was opened.
@@ -71,18 +70,13 @@ public final class Destination {
                         .contains(PosixFilePermission.OWNER_WRITE)) {
             throw new IOException("a descriptor that is not open for writing");
         }
-        return Files.newOutputStream(
-                target, Files.isRegularFile(target) ? StandardOpenOption.APPEND : StandardOpenOption.WRITE);
+        target.getFileSystem().provider().checkAccess(target, AccessMode.WRITE); // names the cause, unlike the stream
+        return new DirectOutput(new FileOutputStream(target.toFile(), true), target);
     }
 
     /** Writes through the descriptor itself, which shares its position in the file with the shell. */
-    private static OutputStream unclosable(FileDescriptor descriptor) {
-        return new FilterOutputStream(new FileOutputStream(descriptor)) {
-            @Override
-            public void write(byte[] bytes, int from, int length) throws IOException {
-                out.write(bytes, from, length);
-            }
-
+    private static OutputStream unclosable(FileDescriptor descriptor, Path name) {
+        return new DirectOutput(new FileOutputStream(descriptor), name) {
             @Override
             public void close() {}
         };

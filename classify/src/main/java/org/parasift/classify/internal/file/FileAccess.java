@@ -10,19 +10,23 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Keeps POSIX owners, permissions and access control lists. File systems without them keep their defaults. */
 public final class FileAccess {
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> GROUP_FILE = PosixFilePermissions.fromString("rw-rw----");
     private static final Set<PosixFilePermission> PRIVATE_FOLDER = PosixFilePermissions.fromString("rwx------");
     private static final Map<PosixFilePermission, PosixFilePermission> GROUP_TO_OTHERS =
             Map.of(GROUP_READ, OTHERS_READ, GROUP_WRITE, OTHERS_WRITE, GROUP_EXECUTE, OTHERS_EXECUTE);
@@ -91,7 +95,30 @@ public final class FileAccess {
         }
     }
 
-    private static boolean isPosix(Path path) {
+    /**
+     * Closes a file to all but its owner, and its group if that is the given one. A missing file is created, and is at no time open
+     * to others. Symbolic links are left alone.
+     */
+    static void restrict(Path file, Optional<GroupPrincipal> group) throws IOException {
+        Set<PosixFilePermission> shared = group.isPresent() ? GROUP_FILE : PRIVATE_FILE;
+        boolean created = attempt(() -> Files.createFile(file, PosixFilePermissions.asFileAttribute(shared)));
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        PosixFileAttributes actual = Files.readAttributes(file, PosixFileAttributes.class);
+        boolean sameGroup = group.equals(Optional.of(actual.group()));
+        if (created && group.isPresent() && !sameGroup) {
+            Files.delete(file); // a member of the other group may have opened it already
+            restrict(file, Optional.empty());
+            return;
+        }
+        Set<PosixFilePermission> permissions = new HashSet<>(actual.permissions());
+        if (permissions.retainAll(sameGroup ? GROUP_FILE : PRIVATE_FILE)) {
+            attempt(() -> Files.setPosixFilePermissions(file, permissions));
+        }
+    }
+
+    static boolean isPosix(Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 

@@ -19,7 +19,7 @@ public final class FileReplacement {
      * created or changed so that only its owner can read it.
      */
     public static Path preparePartial(Path target) throws IOException {
-        Path partial = target.resolveSibling(target.getFileName() + ".partial");
+        Path partial = partial(target);
         if (Files.isSymbolicLink(partial)) {
             throw new IOException(partial + " is a symbolic link (expected no file of this name)");
         }
@@ -27,6 +27,10 @@ public final class FileReplacement {
             FileAccess.createReplacement(target, partial);
         }
         return partial;
+    }
+
+    static Path partial(Path target) {
+        return target.resolveSibling(target.getFileName() + ".partial");
     }
 
     /** Renames a file to the target, whose permissions and owner it takes if the target exists. */
