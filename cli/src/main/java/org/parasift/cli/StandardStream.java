@@ -3,18 +3,18 @@ package org.parasift.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.parasift.classify.internal.file.DirectOutput;
 
 /**
  * Wraps standard output or standard error. On a terminal, control characters other than colour codes are shown as symbols
  * ({@code ␛}), so that input text cannot retitle or clear it or hide output. A closed pipe gives the same error in every locale.
  */
-final class StandardStream extends FilterOutputStream {
+final class StandardStream extends DirectOutput {
     private static final int ESCAPE = 0x1B;
     private static final int DELETE = 0x7F;
 
@@ -29,7 +29,7 @@ final class StandardStream extends FilterOutputStream {
 
     /** @param descriptor a link that names what the stream writes to */
     StandardStream(OutputStream stream, boolean terminal, boolean returns, Path descriptor) {
-        super(stream);
+        super(stream, descriptor);
         this.terminal = terminal;
         this.returns = returns;
         this.descriptor = descriptor;
@@ -37,13 +37,12 @@ final class StandardStream extends FilterOutputStream {
 
     /** Opens standard output directly, because {@link System#out} would hide a closed pipe. */
     static StandardStream output(boolean terminal) {
-        return new StandardStream(
-                new FileOutputStream(FileDescriptor.out), terminal, false, Path.of("/proc/self/fd/1"));
+        return new StandardStream(new FileOutputStream(FileDescriptor.out), terminal, false, Path.of("/dev/fd/1"));
     }
 
     /** Opens standard error, where a carriage return may rewrite a line. */
     static StandardStream error(boolean terminal) {
-        return new StandardStream(new FileOutputStream(FileDescriptor.err), terminal, true, Path.of("/proc/self/fd/2"));
+        return new StandardStream(new FileOutputStream(FileDescriptor.err), terminal, true, Path.of("/dev/fd/2"));
     }
 
     /** Escapes UTF-8 bytes for a terminal. */

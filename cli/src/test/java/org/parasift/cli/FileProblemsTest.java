@@ -273,6 +273,6 @@ class FileProblemsTest {
         Path out = folder.resolve("long");
         assertThat(Run.linear(root, "", "clean", in, "--out-dir", out).code()).isZero();
         assertThat(out).isDirectoryContaining(file -> file.toString().endsWith(".txt"));
-        assertThat(out.toFile().list()).hasSize(2);
+        assertThat(out.toFile().list((parent, name) -> name.endsWith(".txt"))).hasSize(2);
     }
 }

@@ -2,6 +2,7 @@ package org.parasift.cli;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.parasift.cli.RandomCorpus.pick;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The part of {@link OutputCombinationsTest} for folders that are cleaned in place. Each run suffers a random fault, after which
+ * The part of {@link OutputCombinationsTest} for folders and files that are cleaned in place. Each run suffers a random fault, after which
  * every original must be intact or restorable. Resuming must then give the result of an undisturbed run, and {@code restore} the
  * original bytes, names, links and permissions.
  */
@@ -54,6 +56,19 @@ class InPlaceCombinationsTest {
         boolean isLate() {
             return compareTo(INTERRUPTED_AT_END) >= 0;
         }
+    }
+
+    /** A destination of the log that is not a file. */
+    private enum LogStream {
+        STANDARD_OUTPUT,
+        /** Standard output, whose reader leaves before the end. */
+        CLOSED_PIPE,
+        /** Standard output, on a disk that fills up before the end. */
+        FULL_DISK,
+        NAMED_PIPE,
+        COMPRESSED_NAMED_PIPE,
+        /** {@code /dev/full}. */
+        FULL_DEVICE
     }
 
     static IntStream seeds() {
@@ -112,6 +127,78 @@ class InPlaceCombinationsTest {
         if (logged) {
             assertRestores(folder, originals);
         }
+    }
+
+    /** Covers each kind of input with each kind of stream twice. */
+    static IntStream streamSeeds() {
+        return IntStream.range(0, 2 * 3 * LogStream.values().length);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("streamSeeds")
+    void nothingIsReplacedUnlessAStreamHasTakenTheWholeLog(int seed) throws Exception {
+        Random random = new Random(new Random(seed).nextLong());
+        LogStream stream = LogStream.values()[seed / 3 % LogStream.values().length];
+        assumeTrue(stream != LogStream.FULL_DEVICE || Files.exists(Path.of("/dev/full")), "needs /dev/full");
+        Path news = RandomFolder.write(root, random).path();
+        Files.delete(news.resolve(RandomFolder.BLANK));
+        Files.deleteIfExists(news.resolve("b-page.html"));
+        Path input =
+                switch (seed % 3) {
+                    case 0 -> news;
+                    case 1 -> news.resolve(RandomFolder.LAST);
+                    default -> Files.writeString(news.resolve("records.jsonl"), Samples.jsonl());
+                };
+        String output = (input.equals(news) ? "--out-dir=" : "--output=") + input;
+        List<String> command = new ArrayList<>(List.of("clean", input.toString(), output));
+        Stream.of("--skip-off-topic", "--threads=3", "--rejects=" + root.resolve("rejects.jsonl"))
+                .filter(flag -> random.nextBoolean())
+                .forEach(command::add);
+        Map<String, FolderState.File> originals = FolderState.of(news);
+        Path log = root.resolve("log");
+
+        Run run = cleanInto(stream, command, log, random.nextInt(50));
+
+        if (Files.exists(log)) {
+            run.succeeded();
+            assertThat(FolderState.of(news)).as("cleaned").isNotEqualTo(originals);
+            Run.in(root, "", "restore", input, output, "--removed", log).succeeded();
+            assertThat(FolderState.of(news)).as("restored").isEqualTo(originals);
+        } else {
+            assertThat(run.code()).as("%s, %s", stream, command).isOne();
+            assertThat(run.err()).containsPattern("parasift: (standard output|/dev/full): ");
+            assertThat(FolderState.of(news)).as("intact").containsAllEntriesOf(originals);
+        }
+    }
+
+    /** Runs a command, and stores its log if the stream takes all of it. Standard output may fail after so many bytes. */
+    private Run cleanInto(LogStream stream, List<String> command, Path log, int bytes) throws Exception {
+        Function<Object, String[]> logTo = name ->
+                Stream.concat(command.stream(), Stream.of("--removed=" + name)).toArray(String[]::new);
+        return switch (stream) {
+            case STANDARD_OUTPUT -> {
+                Run run = Run.in(root, "", (Object[]) logTo.apply("-"));
+                Files.writeString(log, run.out());
+                yield run;
+            }
+            case CLOSED_PIPE -> Run.failingAfter(bytes, "Broken pipe", root, logTo.apply("-"));
+            case FULL_DISK -> Run.failingAfter(bytes, "No space left on device", root, logTo.apply("-"));
+            case FULL_DEVICE -> Run.in(root, "", (Object[]) logTo.apply("/dev/full"));
+            case NAMED_PIPE, COMPRESSED_NAMED_PIPE -> {
+                String pipe = root + (stream == LogStream.NAMED_PIPE ? "/pipe" : "/pipe.gz");
+                assertThat(new ProcessBuilder("mkfifo", pipe).start().waitFor()).isZero();
+                Process reader = new ProcessBuilder("cat", pipe)
+                        .redirectOutput(log.toFile())
+                        .start();
+                try {
+                    Run run = Run.in(root, "", (Object[]) logTo.apply(pipe)).succeeded();
+                    assertThat(reader.waitFor()).isZero();
+                    yield run;
+                } finally {
+                    reader.destroy();
+                }
+            }
+        };
     }
 
     private void disturb(Fault fault, Path folder, String[] command) throws IOException {

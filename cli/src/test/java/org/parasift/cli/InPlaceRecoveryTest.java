@@ -63,6 +63,8 @@ class InPlaceRecoveryTest {
         assertThat(articles()).containsEntry("a1.txt", STORY).containsEntry("z.txt", STORY + PROMPT);
 
         assertThat(run(CLEAN_FOLDER + "log.jsonl").err()).contains("only some of the files (add --resume)");
+        assertThat(run(CLEAN_FOLDER + "log.jsonl --resume --keep newsletter").err())
+                .contains("partly replaced by a run with other inputs, options or model");
         assertThat(run(CLEAN_FOLDER + "log.jsonl --resume").code()).isZero();
         assertCleanedAndRestorable("log.jsonl");
     }

@@ -156,7 +156,9 @@ class ResumeTest {
         assertThat(dir.resolve("3.txt")).hasContent("already done");
         assertThat(dir.resolve("4.txt")).hasContent(PROSE + " 4");
         try (var files = Files.list(dir)) {
-            assertThat(files).hasSize(19);
+            assertThat(files)
+                    .filteredOn(file -> !file.endsWith(".parasift.settings"))
+                    .hasSize(19);
         }
     }
 

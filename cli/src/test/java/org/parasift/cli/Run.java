@@ -78,6 +78,23 @@ record Run(int code, String out, String err) {
         return run(out, root, console -> new ByteArrayInputStream(bytes), Console.Terminal.NONE, args);
     }
 
+    /** Runs a command whose standard output takes so many bytes, and then fails with a message such as "Broken pipe". */
+    static Run failingAfter(int bytes, String failure, Path root, String... words) {
+        ByteArrayOutputStream taken = new ByteArrayOutputStream();
+        OutputStream out = new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                if (taken.size() == bytes) {
+                    throw new IOException(failure);
+                }
+                taken.write(b);
+            }
+        };
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int code = Parasift.run(new Console(new RecordOutput(out, "standard output"), err, root), words);
+        return new Run(code, taken.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
     /** Starts a run, and ends it when it prints a message with the given text. */
     static void interruptAtMessage(Path root, String text, String... words) {
         Action interrupt = () -> {

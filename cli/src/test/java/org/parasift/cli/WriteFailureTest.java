@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whichever write fails, the run says so, and what was written is the beginning of what belongs there. */
@@ -83,5 +87,35 @@ class WriteFailureTest {
             assertThat(whole.out()).startsWith(run.out());
         }
         assertThat(writes).as("writes that failed, one after the other").isGreaterThan(1);
+    }
+
+    /** The last column is a file that the run must have written. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            clean @/in.csv,                                 0,
+            clean @/in.csv -o @/out --report -,             0, out
+            clean @/in.csv --removed @/log,                 1,
+            clean @/in.csv --rejects @/rejects/,            1,
+            clean @/in.csv --report @/page.html,            1,
+            clean @/in.csv -o @/out --removed -,            1,
+            clean @/in.csv --out-dir @/out --removed -,     1,
+            evaluate @/in.csv --report @/page.html,         0, page.html
+            train @/in.csv -o @/m.psm --report @/page.html, 0, page.html
+            """)
+    void aClosedPipeIsAnErrorOnlyIfAnotherOutputIsUnfinished(
+            String command, int code, @Nullable String written, @TempDir Path folder) throws IOException {
+        Files.writeString(
+                folder.resolve("in.csv"), "text,label\n" + "The talks go on.,on-topic\nRead more,spam\n".repeat(8));
+        String[] words = Stream.of(command.split(" ", -1))
+                .map(word -> word.replace("@", folder.toString()))
+                .toArray(String[]::new);
+
+        Run run = Run.failingAfter(0, "Broken pipe", root, words);
+
+        assertThat(run.code()).as(run.err()).isEqualTo(code);
+        assertThat(run.err().contains("pipe")).as(run.err()).isEqualTo(code != 0);
+        if (written != null) {
+            assertThat(folder.resolve(written)).isNotEmptyFile();
+        }
     }
 }

@@ -122,13 +122,20 @@ public final class Console {
         err.flush();
     }
 
-    /** Prints a summary to standard output, or to standard error if the result itself goes to standard output. */
+    /**
+     * Prints a summary to standard output, or to standard error if the result itself goes to standard output. A closed pipe does
+     * not end the command, which may still have files to write.
+     */
     public void describe(CharSequence text, boolean resultOnStandardOutput) throws IOException {
         if (resultOnStandardOutput) {
             say(text.toString().stripTrailing());
-        } else {
+            return;
+        }
+        try {
             out.write(text);
             out.flush();
+        } catch (RecordOutput.ClosedPipeException e) {
+            // The reader wants no more, and further output is discarded.
         }
     }
 

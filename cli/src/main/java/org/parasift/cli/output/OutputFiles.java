@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.parasift.classify.internal.file.Audience;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
@@ -115,6 +116,11 @@ public final class OutputFiles implements AutoCloseable {
         return outputs.get(file);
     }
 
+    /** Calls {@link RecordOutput#failOnClosedPipe} for every file. */
+    public void failOnClosedPipe() {
+        outputs.forEach(RecordOutput::failOnClosedPipe);
+    }
+
     /** Returns the number of records that an interrupted run finished. */
     public long records() {
         return records;
@@ -206,8 +212,22 @@ public final class OutputFiles implements AutoCloseable {
         if (!landmark.isEmpty()) {
             text.append(landmark).append('\n');
         }
+        Audience.OWNER.restrict(note); // the command may have private phrases
         AtomicFile.write(note, text.toString());
         noted = System.nanoTime();
+    }
+
+    /** Waits until the pipes and descriptors among the files have delivered everything. Call it after the last record. */
+    public void awaitDelivery() throws IOException {
+        if (resumable) { // there are none
+            return;
+        }
+        synchronized (this) {
+            endBlocks(false);
+        }
+        for (int i = 0; i < files.size(); i++) {
+            RecordOutput.awaitDelivery(files.get(i).stream(), paths.get(i).toString());
+        }
     }
 
     /** Completes the files and moves them to their final names. The first comes last, because it may replace the input. */

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import org.parasift.classify.internal.file.DirectOutput;
 
 /**
  * Buffers records and writes only whole ones, so that the output ends with the end of a record even if the program is
@@ -18,19 +19,25 @@ public final class RecordOutput {
     private long accepted;
     private boolean lineOpen;
     private boolean ended;
+    private boolean needsReader;
 
     public RecordOutput(OutputStream stream, String name) {
         this.stream = stream;
         this.name = name;
     }
 
-    /** Signals a closed pipe, which is not an error. */
+    /** Signals a closed pipe, which is not an error if the command has no other output. */
     public static final class ClosedPipeException extends IOException {
         private static final long serialVersionUID = 1L;
 
         ClosedPipeException(IOException cause) {
             super("closed pipe", cause);
         }
+    }
+
+    /** Makes a closed pipe an error like any other, because ending the run early would leave another output unfinished. */
+    public synchronized void failOnClosedPipe() {
+        needsReader = true;
     }
 
     /** Writes a record, or several whole ones. */
@@ -70,9 +77,26 @@ public final class RecordOutput {
         } catch (IOException e) {
             ended = true;
             if (isClosedPipe(e)) {
-                throw new ClosedPipeException(e);
+                throw needsReader
+                        ? new IOException(name + ": the pipe was closed, so the other outputs are unfinished", e)
+                        : new ClosedPipeException(e);
             }
             throw new IOException(name + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Waits until what has been flushed is on disk, or has been read from a pipe. */
+    public void awaitDelivery() throws IOException {
+        awaitDelivery(stream, name);
+    }
+
+    static void awaitDelivery(OutputStream stream, String name) throws IOException {
+        try {
+            if (stream instanceof DirectOutput direct) {
+                direct.awaitDelivery();
+            }
+        } catch (IOException e) {
+            throw new IOException(name + ": " + e.getMessage() + "; no file was replaced", e);
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -104,10 +105,28 @@ abstract class ArticleCommand extends BaseCommand {
 
     /** Describes the inputs, models and rules, which must match to resume a run. */
     final String settings() {
+        return input.text() + " " + modelsAndRules();
+    }
+
+    /**
+     * Describes what determines the result of a record, whichever input it is in. The limits on size are left out, because they only
+     * decide whether a record is read.
+     */
+    final String recordSettings() throws IOException {
+        Path file = spec.findOption("--model").getValue();
+        return input.readOptions().withLargestRecord(1).withLargestRatio(1) + " " + modelsAndRules()
+                + (file == null || model.isBuiltIn() ? "" : " " + StagedFile.checksum(file))
+                + " " + new TreeSet<>(rescue.unmatched(List.of()));
+    }
+
+    private String modelsAndRules() {
         Stream<String> rules =
                 Stream.concat(keep.stream().map("keep "::concat), drop.stream().map("drop "::concat));
-        return input.text() + " " + ModelOption.fingerprint(classifier.model()) + pages.text()
-                + (hasPhrases() ? " " + rules.toList() : "") + rescue.text() + wholeLines.text();
+        return ModelOption.fingerprint(classifier.model())
+                + pages.text()
+                + (hasPhrases() ? " " + rules.toList() : "")
+                + rescue.text()
+                + wholeLines.text();
     }
 
     final DetailedRecords detailedRecords() {

@@ -3,7 +3,6 @@ package org.parasift.cli.command.cleaning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -163,7 +162,7 @@ public final class CleanCommand extends ArticleCommand {
         if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
             outputs.clear(); // they are complete, and would count as inputs if they are in the folder
         }
-        if (folder == null && !output.toFile()) {
+        if (!writesFiles() || OptionValues.isDash(removed) || report.instead()) {
             outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
         }
         String first = input.names().get(0);
@@ -243,9 +242,13 @@ public final class CleanCommand extends ArticleCommand {
 
     /** Describes everything that must match to resume a run. Call it before any learned templates are added. */
     private String describeRun() {
-        return "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
+        return describe(settings(), rejects == null ? "" : " rejects " + rejectsName);
+    }
+
+    private String describe(String settings, String otherOutputs) {
+        return "clean " + to + " " + settings + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
-                + (rejects == null ? "" : " rejects " + rejectsName) + (learnTemplates ? " learn-templates" : "");
+                + otherOutputs + (learnTemplates ? " learn-templates" : "");
     }
 
     private boolean writesFiles() {
@@ -257,16 +260,21 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private void write(InputReadings readings) throws IOException {
-        try (FolderTarget into = folder == null ? null : new FolderTarget(folder, to.suffix(), input.names());
+        try (FolderTarget into = folder == null
+                        ? null
+                        : new FolderTarget(folder, to.suffix(), input.names(), describe(recordSettings(), ""));
                 Rejects rejected = rejects) {
             Optional<TemplateCheckpoint> checkpoint = checkpoint();
             if (into != null && FolderTarget.isPartlyReplaced(into.path())) {
-                finishReplacing(into.path());
+                finishReplacing(into);
             } else {
-                write(readings, into, rejected, checkpoint);
+                write(
+                        readings,
+                        into,
+                        new RecoveryFiles(console, removed, rejected, output.toFile() ? 1 : 0),
+                        checkpoint);
             }
             if (plan != null) {
-                endLogOnStandardOutput();
                 plan.apply();
             }
             if (checkpoint.isPresent()) {
@@ -275,21 +283,14 @@ public final class CleanCommand extends ArticleCommand {
         }
     }
 
-    /** Makes sure that such a log is whole, even if the JVM has begun to shut down. */
-    private void endLogOnStandardOutput() throws IOException {
-        console.out().flush();
-        if (OptionValues.isDash(removed) && !console.out().end()) {
-            throw new IOException("interrupted");
-        }
-    }
-
-    private void finishReplacing(Path path) throws IOException {
+    private void finishReplacing(FolderTarget into) throws IOException {
+        Path path = into.path();
         Optional<ReplacementPlan> interrupted = ReplacementPlan.interrupted(path);
         check(
                 resume && interrupted.filter(ReplacementPlan::isRestore).isEmpty(),
                 path + ": an interrupted run has replaced only some of the files ("
                         + interrupted.map(ReplacementPlan::hint).orElse("add --resume") + ")");
-        FolderTarget.finishReplacing(path);
+        into.finishReplacing(RecordLimit.removeFrom(describeRun()));
         console.complain(path + ": replaced the remaining files of the interrupted run");
         replacedInput = true;
     }
@@ -297,41 +298,36 @@ public final class CleanCommand extends ArticleCommand {
     private void write(
             InputReadings readings,
             @Nullable FolderTarget into,
-            @Nullable Rejects rejected,
+            RecoveryFiles recovery,
             Optional<TemplateCheckpoint> checkpoint)
             throws IOException {
-        List<Path> others = new ArrayList<>();
-        if (removed != null && !OptionValues.isDash(removed)) {
-            others.add(removed);
-        }
-        int rejectsIndex = others.size() + (output.toFile() ? 1 : 0);
-        Optional.ofNullable(rejected).flatMap(Rejects::file).ifPresent(others::add);
         String command = into == null ? "" : RecordLimit.removeFrom(describeRun());
-        write(others, this::describeRun, files -> {
-            if (rejected != null) {
-                rejected.open(files, rejectsIndex);
+        recovery.restrictTo(input.names());
+        write(recovery.paths(), this::describeRun, files -> {
+            if (!recovery.isEmpty() || report.isWanted()) {
+                failOnClosedPipe(files);
             }
+            if (into != null) {
+                into.recall(resume, files, !recovery.isEmpty());
+            }
+            recovery.open(files);
             prepareTemplates(readings, checkpoint);
             if (into == null) {
-                toStream(readings, files);
+                toStream(readings, files, recovery.spans(files));
             } else {
-                toFolder(readings, files, into, command);
+                toFolder(readings, files, recovery.spans(files), into, command);
             }
-            if (rejected != null) {
-                rejected.end(replacedInput);
-            }
-            if (replacedInput) {
-                keepEarlier(others);
-            }
+            recovery.finish(files, replacedInput);
         });
     }
 
-    /** Copies the log and rejects of an earlier run, which may have all that is left of the text it removed from the input. */
-    private void keepEarlier(List<Path> files) throws IOException {
-        for (Path file : files) {
-            if (Files.isRegularFile(file) && !AtomicFile.isDevice(file) && Files.size(file) > 0) {
-                console.complain("kept the earlier " + file + " as " + NumberedNames.copy(AtomicFile.linked(file)));
-            }
+    /** Keeps the reader of one output from ending the others quietly. A report comes last, so its own reader may. */
+    private void failOnClosedPipe(@Nullable OutputFiles files) {
+        if (!report.instead()) {
+            console.out().failOnClosedPipe();
+        }
+        if (files != null) {
+            files.failOnClosedPipe();
         }
     }
 
@@ -361,17 +357,17 @@ public final class CleanCommand extends ArticleCommand {
         SiteTemplates learned = learnTemplates
                 ? new TemplateLearning(console, readings, input.threads()).learnUnder(classifier, model.templates())
                 : SiteTemplates.NONE;
-        // A folder has no other checkpoint that would notice a changed template file.
-        if (checkpoint.isPresent() && (learnTemplates || (folder != null && usesTemplates()))) {
+        if (checkpoint.isPresent() && learnTemplates) {
             checkpoint.get().write(learned);
         }
         return learned;
     }
 
-    private void toStream(InputReadings readings, @Nullable OutputFiles files) throws IOException {
+    private void toStream(InputReadings readings, @Nullable OutputFiles files, @Nullable RecordOutput spans)
+            throws IOException {
         OutputFiles own = output.toFile() ? files : null;
         CleanedRecords records = new CleanedRecords(recordOptions());
-        StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans(files));
+        StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans);
         scanColumns(readings, records);
         DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
         exitCode = sink.fill(run);
@@ -382,12 +378,17 @@ public final class CleanCommand extends ArticleCommand {
         finished(run);
     }
 
-    private void toFolder(InputReadings readings, @Nullable OutputFiles files, FolderTarget into, String command)
+    private void toFolder(
+            InputReadings readings,
+            @Nullable OutputFiles files,
+            @Nullable RecordOutput spans,
+            FolderTarget into,
+            String command)
             throws IOException {
-        try (StagedFiles staged = into.begin(command, resume, files, removed != null || rejects != null)) {
+        try (StagedFiles staged = into.begin(command)) {
             scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
             DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
-            exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans(files), run).fill(console);
+            exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans, run).fill(console);
             plan = staged.prepare();
             replacedInput |= into.replacesInput();
             finished(run);
@@ -437,14 +438,6 @@ public final class CleanCommand extends ArticleCommand {
         ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(
                 cleaner, input, detailedRecords(), tally, requestField, batches, cannotClean, removed != null);
-    }
-
-    /** Returns the output for removed spans, or null without --removed. */
-    private @Nullable RecordOutput spans(@Nullable OutputFiles files) {
-        if (removed == null) {
-            return null;
-        }
-        return files == null || OptionValues.isDash(removed) ? console.out() : files.out(output.toFile() ? 1 : 0);
     }
 
     private void scanColumns(InputReadings readings, CleanedRecords records) throws IOException {

@@ -11,6 +11,7 @@ import org.parasift.cli.command.cleaning.FolderNames.Name;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
+import org.parasift.train.corpus.InputException;
 
 /**
  * The folder of {@code clean --out-dir}, and what an interrupted run has left in it. Files that are cleaned in place are {@linkplain
@@ -21,24 +22,30 @@ final class FolderTarget implements Closeable {
     private final OutputFolder files;
     private final boolean isInput;
     private final LegacyInPlaceRun legacy;
+    private final FolderSettings settings;
     private boolean replacesInput;
+    private boolean keptUnverified;
 
     /** Whether a resumed run finds the finished records by their files, because it has no checkpoint. */
     private boolean resumesByFile;
 
-    /** Whether a file that exists and is not staged counts as finished. */
+    /** Whether it skips as many records as the checkpoint of its log or rejects has. */
+    private boolean resumesByCount;
+
+    /** Whether a file that is not staged counts as finished if the settings cover it. */
     private boolean keepsFiles;
 
     @SuppressWarnings("NullAway.Init") // set by begin
     private StagedFiles staged;
 
-    /** Opens and locks a folder whose new files get the given suffix. */
-    FolderTarget(Path path, String suffix, List<String> inputs) throws IOException {
+    /** Opens and locks a folder whose new files get the given suffix, and are determined by the given settings. */
+    FolderTarget(Path path, String suffix, List<String> inputs, String settings) throws IOException {
         this.path = path;
         this.files = OutputFolder.open(path, suffix);
         this.isInput = inputs.stream().anyMatch(input -> OverwriteGuard.same(path, Path.of(input)));
         this.replacesInput = isInput || inputs.stream().map(Path::of).anyMatch(this::holds);
         this.legacy = new LegacyInPlaceRun(path);
+        this.settings = new FolderSettings(path, settings);
     }
 
     private boolean holds(Path input) {
@@ -50,26 +57,42 @@ final class FolderTarget implements Closeable {
         return new LegacyInPlaceRun(folder).isPartlyApplied() || Files.exists(new StagingFolder(folder).plan());
     }
 
-    /** Replaces the remaining files of such a run. */
-    static void finishReplacing(Path folder) throws IOException {
-        new LegacyInPlaceRun(folder).finish();
-        Optional<ReplacementPlan> plan = ReplacementPlan.interrupted(folder);
+    /** Replaces the remaining files of such a run, which must have had the same command. */
+    void finishReplacing(String command) throws IOException {
+        legacy.finish();
+        Optional<ReplacementPlan> plan = ReplacementPlan.interrupted(path);
         if (plan.isPresent()) {
+            if (!plan.get().command().equals(StagedFiles.oneLine(command))) {
+                throw new InputException(
+                        path.toString(),
+                        0,
+                        "partly replaced by a run with other inputs, options or model",
+                        "the same command with --resume; to leave the other files as they are, delete "
+                                + new StagingFolder(path).path());
+            }
             plan.get().apply();
         }
     }
 
     /**
-     * Starts or continues a run, and returns its staging area, which the caller closes.
+     * Decides which files of an earlier run to keep, and throws if they were written with other settings. Changes nothing.
      *
      * @param checkpointed the log and the rejects file, or null if there are none
      * @param writesOthers whether the run has a log or rejects, to which an existing file has contributed nothing
      */
-    StagedFiles begin(String command, boolean resume, @Nullable OutputFiles checkpointed, boolean writesOthers)
-            throws IOException {
+    void recall(boolean resume, @Nullable OutputFiles checkpointed, boolean writesOthers) throws IOException {
         resumesByFile = resume && checkpointed == null;
         keepsFiles = resume && !writesOthers;
-        boolean resumesByCount = checkpointed != null && checkpointed.records() > 0;
+        resumesByCount = checkpointed != null && checkpointed.records() > 0;
+        // A run in place starts again instead, because the settings may be those of the run that wrote its input.
+        if ((keepsFiles || resumesByCount) && !settings.resume() && !replacesInput) {
+            String found = "left by a run with other inputs, options or model";
+            throw new InputException(path.toString(), 0, found, "the same command, or omit --resume");
+        }
+    }
+
+    /** Starts or continues a run after {@link #recall}, and returns its staging area, which the caller closes. */
+    StagedFiles begin(String command) throws IOException {
         staged = StagedFiles.open(path, command, resumesByFile || resumesByCount);
         if (resumesByFile) {
             legacy.migrateJournal(staged);
@@ -101,9 +124,16 @@ final class FolderTarget implements Closeable {
         return replacesInput;
     }
 
+    /** Returns whether files were kept although their settings are unknown. */
+    boolean hasKeptUnverified() {
+        return keptUnverified;
+    }
+
     /** Returns whether an interrupted run without a checkpoint has finished a file. Thread-safe. */
     boolean isFinished(Name name) throws IOException {
-        return isStaged(name) ? resumesByFile && staged.isStaged(name.path()) : keepsFiles && files.has(name.path());
+        return isStaged(name)
+                ? resumesByFile && staged.isStaged(name.path())
+                : keepsFiles && settings.isFinished(name.path());
     }
 
     /** Keeps the result of a record that an interrupted run has finished. Returns false if there is none to apply. */
@@ -113,6 +143,7 @@ final class FolderTarget implements Closeable {
                     + " (start again without --resume)");
         }
         replacesInput |= name.inPlace();
+        keptUnverified |= keepsFiles && !isStaged(name) && settings.isUnverified();
         return staged.keep(name.path());
     }
 
@@ -122,6 +153,7 @@ final class FolderTarget implements Closeable {
         if (isStaged(name)) {
             return staged.add(name.path(), content);
         }
+        settings.store();
         files.write(name.path(), content);
         return true;
     }

@@ -56,7 +56,7 @@ final class StagedFiles implements Closeable {
      * @param resume whether to keep what the same command has staged
      */
     static StagedFiles open(Path folder, String command, boolean resume) throws IOException {
-        StagedFiles opened = new StagedFiles(folder, command.replaceAll("\\R", " "));
+        StagedFiles opened = new StagedFiles(folder, oneLine(command));
         List<String> lines = resume ? StagingFolder.lines(opened.staging.index()) : List.of();
         opened.continued = !lines.isEmpty() && lines.get(0).equals(opened.command);
         if (!opened.continued) {
@@ -68,6 +68,11 @@ final class StagedFiles implements Closeable {
             opened.nextNumber = Math.max(opened.nextNumber, file.number() + 1);
         }
         return opened;
+    }
+
+    /** Returns a command as the index and the plan have it. */
+    static String oneLine(String command) {
+        return command.replaceAll("\\R", " ");
     }
 
     /** Returns whether this run continues the staging of an interrupted one. */

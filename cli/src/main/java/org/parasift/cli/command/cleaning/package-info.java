@@ -3,6 +3,7 @@
  * {@code explain} and {@code restore}. Start with
  * {@link org.parasift.cli.command.cleaning.CleanCommand}; {@code DocumentRun} reads the input and distributes it to threads.
  * {@code clean} and {@code restore} replace the files of a folder through {@code StagedFiles} and its {@code ReplacementPlan}.
+ * {@code RecoveryFiles} secures the log and the rejects before that.
  *
  * <p>Internal: not part of the API.
  */

@@ -35,7 +35,7 @@ final class JsonOption {
         if (instead()) {
             console.out().write(JsonWriter.indented(figures.get()));
         } else {
-            console.out().write(text);
+            console.describe(text, false);
             if (json != null) {
                 AtomicFile.write(json, JsonWriter.indented(figures.get()));
             }

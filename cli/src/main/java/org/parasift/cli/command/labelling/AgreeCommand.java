@@ -66,7 +66,7 @@ public final class AgreeCommand extends BaseCommand {
                 Example.byArticle(first.examples()).keySet(),
                 Example.byArticle(second.examples()).keySet());
         if (!apart || output == null) {
-            console.out().write(text(Agreement.of(first, second, seed)));
+            console.describe(text(Agreement.of(first, second, seed)), false);
         }
         if (output != null) {
             merge(first, second.spelledLike(first.labels()), output);

@@ -1,0 +1,83 @@
+package org.parasift.cli.command.cleaning;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.parasift.train.io.AtomicFile;
+
+/**
+ * Tells which files of an output folder were written with the settings of this run, so that {@code --resume} keeps no others.
+ *
+ * <p>The hidden file {@code .parasift.settings} has a checksum of the latest run's settings, and outlasts the run. It is dated
+ * before that run's first file, so older files are those of earlier runs. Folders from release 0.5.0 and earlier have no such
+ * file, and all their files are trusted.
+ */
+final class FolderSettings {
+    private final Path folder;
+    private final Path file;
+    private final byte[] checksum;
+
+    /** The date of the oldest file that counts as finished; null unless a run with these settings is being resumed. */
+    private @Nullable FileTime since;
+
+    private boolean stored;
+    private boolean unverified;
+
+    /** @param settings describes everything but the input that determines the content of the files */
+    FolderSettings(Path folder, String settings) {
+        this.folder = folder;
+        this.file = folder.resolve(".parasift.settings");
+        this.checksum = (StagedFile.checksum(settings.getBytes(UTF_8)) + "\n").getBytes(UTF_8);
+    }
+
+    /** Continues the latest run. Returns false if that had other settings, and its files have not been deleted. */
+    boolean resume() throws IOException {
+        if (!hasFiles()) {
+            return true;
+        }
+        if (!Files.exists(file)) {
+            unverified = true;
+            return true;
+        }
+        stored = Arrays.equals(Files.readAllBytes(file), checksum);
+        since = stored ? Files.getLastModifiedTime(file) : null;
+        return stored;
+    }
+
+    private boolean hasFiles() throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.anyMatch(
+                    entry -> !String.valueOf(entry.getFileName()).startsWith("."));
+        }
+    }
+
+    /** Returns whether the run continues a folder whose settings are unknown. */
+    boolean isUnverified() {
+        return unverified;
+    }
+
+    /** Returns whether a file exists and belongs to the run that is being resumed. Thread-safe. */
+    boolean isFinished(String name) throws IOException {
+        Path result = folder.resolve(name);
+        return Files.exists(result)
+                && (unverified
+                        || (since != null && Files.getLastModifiedTime(result).compareTo(since) >= 0));
+    }
+
+    /** Stores the settings unless that has been done. Call it before writing a file. */
+    void store() throws IOException {
+        if (!stored) {
+            AtomicFile.write(file, out -> out.write(checksum));
+            if (unverified) {
+                Files.setLastModifiedTime(file, FileTime.fromMillis(0)); // covers the files that are there
+            }
+            stored = true;
+        }
+    }
+}
