@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @DisabledOnOs(OS.WINDOWS)
+@Tag("ci")
 class InPlaceCombinationsTest {
     private static final String EARLIER_LOG = "kept the earlier";
 

@@ -40,6 +40,7 @@ import org.parasift.train.io.Decompression;
  * combinations, set {@code -Dparasift.combinations=5000}.
  */
 @Tag("slow")
+@Tag("ci")
 class OutputCombinationsTest {
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final List<String> FORMATS = List.of(".csv", ".tsv", ".json", ".jsonl");
@@ -86,7 +87,7 @@ class OutputCombinationsTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("parasift.combinations", 100));
+        return IntStream.range(0, Integer.getInteger("parasift.combinations", 10 * Integer.getInteger("parasift.caseFactor", 1)));
     }
 
     @ParameterizedTest(name = "seed {0}")
