@@ -1,6 +1,8 @@
 package org.parasift.spark;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,17 +112,21 @@ final class ParquetRows implements Serializable {
     }
 
     /** Returns the values in which a document finds its site and title. The text is left out, or it would be parsed again. */
-    private TableRow members(Row row) {
-        Map<String, String> members = new LinkedHashMap<>();
+    private TableRow members(Row row, int textColumn, List<String> path) {
+        Map<String, String> cells = new LinkedHashMap<>();
+        ObjectNode objects = JsonNodeFactory.instance.objectNode();
         for (int i = 0; i < names.length; i++) {
             Object value = row.get(i);
             if (!names[i].equals("text")
                     && (value instanceof Number || SparkValues.text(value).isPresent())) {
-                members.put(names[i], SparkValues.cell(value));
+                cells.put(names[i], SparkValues.cell(value));
             } else if (isNested || NestedFields.describesOrigin(names[i])) {
-                NestedFields.add(names[i], SparkValues.json(value), members);
+                objects.set(names[i], SparkValues.json(value));
             }
         }
+        Map<String, String> members = new LinkedHashMap<>(cells);
+        NestedFields.add(objects, path, members);
+        NestedFields.addRow(cells, isNested ? "" : names[textColumn], members);
         return TableRow.of(members);
     }
 
@@ -155,7 +161,13 @@ final class ParquetRows implements Serializable {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
         String where = file + ":" + line;
-        NestedText.Found found = isNested ? nested.find(List.of(names), json(row)) : inColumns(row);
+        int column;
+        try {
+            column = isNested ? text : textColumn(row, nested);
+        } catch (MalformedDataException e) {
+            return new Document.Failed(ownId(row).orElse(idOf(file) + ":" + line), where + ": " + e.getMessage());
+        }
+        NestedText.Found found = isNested ? nested.find(List.of(names), json(row)) : inColumn(row, column);
         String name = found.id().orElseGet(() -> idOf(file) + ":" + line);
         String value = found.text();
         String wrong = error(row, found);
@@ -164,7 +176,7 @@ final class ParquetRows implements Serializable {
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
         Document.Origin origin = new Document.Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
-                .withRows(List.of(members(row)), List.of());
+                .withRows(List.of(members(row, column, nested.path())), List.of());
         String text = texts.of(value, line);
         origin = options.markdown() ? origin.withStructureIn(name, value, text) : origin.withPageIn(name, value);
         return Document.of(name, text, options.whole() || options.wholeRecords(), where, origin);
@@ -176,15 +188,22 @@ final class ParquetRows implements Serializable {
                 .toList();
     }
 
-    private NestedText.Found inColumns(Row row) {
-        Optional<String> ownId =
-                id == ABSENT || row.isNullAt(id) ? Optional.empty() : Optional.of(SparkValues.cell(row.get(id)));
-        Optional<String> value = SparkValues.text(row.get(text));
+    private int textColumn(Row row, NestedText nested) {
+        int chosen = nested.column(List.of(names), i -> row.isNullAt(i) ? "" : SparkValues.cell(row.get(i)));
+        return chosen == ABSENT ? text : chosen;
+    }
+
+    private Optional<String> ownId(Row row) {
+        return id == ABSENT || row.isNullAt(id) ? Optional.empty() : Optional.of(SparkValues.cell(row.get(id)));
+    }
+
+    private NestedText.Found inColumn(Row row, int column) {
+        Optional<String> value = SparkValues.text(row.get(column));
         if (value.isPresent()) {
-            return new NestedText.Found(ownId, value.get(), "");
+            return new NestedText.Found(ownId(row), value.get(), "");
         }
-        String instead = row.isNullAt(text) ? "column '" + names[text] + "' holds null" : holds(text);
-        return new NestedText.Found(ownId, "", instead + " (expected the text)");
+        String instead = row.isNullAt(column) ? "column '" + names[column] + "' holds null" : holds(column);
+        return new NestedText.Found(ownId(row), "", instead + " (expected the text)");
     }
 
     /** Returns why a row cannot be classified, or an empty string. */

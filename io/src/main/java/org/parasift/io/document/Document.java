@@ -150,9 +150,9 @@ public sealed interface Document {
             return origin.page().map(page -> page.metadata().url()).orElse("");
         }
 
-        /** {@return the record's <code>title</code> or <code>headline</code> field, or an empty string} */
+        /** {@return the record's <code>title</code> or <code>headline</code> field, which may be nested, or an empty string} */
         public String title() {
-            return Title.of(members());
+            return Title.of(siteFields());
         }
 
         /**
@@ -196,16 +196,24 @@ public sealed interface Document {
             return url.isEmpty() ? members().getOrDefault("site", "") : url;
         }
 
-        /** Returns the members, and those of objects such as {@code metadata}. */
+        /** Returns the members, and the nested fields that describe the article. */
         private Map<String, String> siteFields() {
             Optional<JsonNode> json = origin.json().map(JsonObject::metadata);
             Map<String, String> members = members(json);
             Map<String, String> fields = new LinkedHashMap<>(members);
-            members.forEach((name, value) -> NestedFields.add(name, value, fields));
-            json.ifPresent(object -> object.properties().stream()
-                    .filter(member -> member.getValue().isContainerNode())
-                    .forEach(member -> NestedFields.add(member.getKey(), member.getValue(), fields)));
+            origin.json().ifPresent(object -> NestedFields.add(json.orElseThrow(), object.path(), fields));
+            NestedFields.addRow(members, textName(), fields);
             return fields;
+        }
+
+        /** Returns the name of the text's column, which is a path if the record was flattened. */
+        private String textName() {
+            return origin.rows().stream()
+                    .findFirst()
+                    .map(TableRow::header)
+                    .filter(header -> header.text() >= 0)
+                    .map(header -> header.names().get(header.text()))
+                    .orElse("");
         }
 
         private Map<String, String> members() {

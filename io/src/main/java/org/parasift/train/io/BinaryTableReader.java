@@ -209,13 +209,13 @@ final class BinaryTableReader extends DataReader {
             if (cells.stream().skip(width).anyMatch(cell -> !cell.isBlank())) {
                 notices.add("cells to the right of the header are ignored", own.place(line));
             }
-            TableRow all = new TableRow(header, cells.subList(0, width), literals.subList(0, width), "");
-            boolean binary = header.text() < row.values().size()
-                    && row.values().get(header.text()).isBinary();
+            int text = columns.text(cells::get);
+            TableRow all = new TableRow(header.withText(text), cells.subList(0, width), literals.subList(0, width), "");
+            boolean binary = text < row.values().size() && row.values().get(text).isBinary();
             String wrong = all.size() > options.largest()
                     ? tooLarge
-                    : binary ? "bytes that are not text (expected UTF-8)" : "";
-            Map<Field, String> values = columns.values(cells::get, false, line);
+                    : binary ? "bytes that are not text (expected UTF-8)" : columns.error(text, cells::get);
+            Map<Field, String> values = columns.values(text, cells::get, false, line);
             columns.check(values, cells::get, line);
             // Unlike a sheet, Parquet tells a missing label from an empty one.
             int label = header.names().indexOf(columns.names().getOrDefault(Field.LABEL, ""));

@@ -1,6 +1,10 @@
 package org.parasift.train.io;
 
+import static org.parasift.train.io.MalformedDataException.quote;
+
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,13 +42,15 @@ public enum Field {
     /** The site that the article comes from. */
     SITE("site", "--site-column", "");
 
+    private static final Pattern LEFT_OUT = Pattern.compile("[-_.#\uFEFF\u200B\\p{Z}\\t-\\r\\x1C-\\x1F]+");
+
     private final String usual;
     private final String option;
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of cannot be changed
     private final List<String> others;
 
-    /** Alternative names are space-separated, normalized by {@link FieldNames#plain}, and in order of preference. */
+    /** Alternative names are space-separated, normalized by {@link #plain}, and in order of preference. */
     Field(String usual, String option, String others) {
         this.usual = usual;
         this.option = option;
@@ -72,5 +78,22 @@ public enum Field {
     /** Returns the names that are tried if the default one is missing. */
     List<String> others() {
         return others;
+    }
+
+    /** Lower-cases a name and removes its separators. */
+    static String plain(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) < 'a' || name.charAt(i) > 'z') {
+                return LEFT_OUT.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+            }
+        }
+        return name;
+    }
+
+    /** Describes two columns that match this field equally well. */
+    MalformedDataException ambiguous(String one, String other) {
+        String found =
+                one.equals(other) ? "column " + quote(one) + " twice" : "columns " + quote(one) + " and " + quote(other);
+        return new MalformedDataException(0, found, "one; see " + option);
     }
 }

@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -28,11 +26,6 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     /** A longer string is a value, not a column name. */
     private static final int MAX_NAME_LENGTH = 60;
 
-    private static final Pattern LEFT_OUT = Pattern.compile("[-_.#\uFEFF\u200B\\p{Z}\\t-\\r\\x1C-\\x1F]+");
-
-    /** Fields that hold the value of their enclosing object, as written by WordPress, Drupal and XML converters. */
-    static final Set<String> VALUES =
-            Set.of("rendered", "value", "#text", "_text", "$t", "__cdata", "$", "blocks", "sections");
 
     /** Copies the names. */
     public FieldNames {
@@ -91,12 +84,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
 
     /** Lower-cases a name and removes separators: {@code " Article_Text"} becomes {@code "articletext"}. */
     public static String plain(String name) {
-        for (int i = 0; i < name.length(); i++) {
-            if (name.charAt(i) < 'a' || name.charAt(i) > 'z') {
-                return LEFT_OUT.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
-            }
-        }
-        return name;
+        return Field.plain(name);
     }
 
     /** Returns false for a number or a long string, which are values rather than column names. */
@@ -148,20 +136,9 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
 
     /** Returns the index of the name that holds a field, or -1. Ambiguous matches are refused. */
     int find(Field field, List<String> among) {
-        int known = find(field, among, among);
-        if (known != NONE || field != Field.TEXT || isNamed(field)) {
-            return known;
-        }
-        int sole = soleText(among);
-        if (sole != NONE) {
-            return sole;
-        }
-        // A flattened record names its columns by their paths, as in text.value.
-        List<List<String>> paths =
-                among.stream().map(name -> List.of(name.split("\\.", -1))).toList();
-        int flattened =
-                find(field, among, paths.stream().map(FieldNames::telling).toList());
-        return flattened != NONE ? flattened : CrawlerFields.findText(paths);
+        return field == Field.TEXT && !isNamed(field)
+                ? TextField.ofColumns(among).first()
+                : find(field, among, among);
     }
 
     /** Matches only names that are known exactly; messages use the spellings in {@code shown}. */
@@ -175,16 +152,12 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         if (alike != NONE || isNamed(field)) {
             return alike;
         }
-        boolean ofArticles = plain.containsAll(List.of(Field.ARTICLE.usual(), Field.PARAGRAPH.usual()));
         for (String other : field.others()) {
-            boolean taken = field == Field.TEXT
-                    && ofArticles
-                    && (other.equals(Field.ARTICLE.usual()) || other.equals(Field.PARAGRAPH.usual()));
             // An index before the article column is the row number that pandas adds.
             boolean ofRows = field == Field.PARAGRAPH
                     && other.equals("index")
                     && plain.indexOf(other) < find(Field.ARTICLE, shown, among);
-            int index = taken || ofRows ? NONE : only(field, shown, plain, other);
+            int index = ofRows ? NONE : only(field, shown, plain, other);
             if (index != NONE) {
                 return index;
             }
@@ -192,44 +165,27 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return NONE;
     }
 
-    /**
-     * Selects the path through nested objects that leads to the text.
-     *
-     * @param ways candidate paths of object names, each ending with a field name
-     * @param sure whether only known names count
-     */
-    int findText(List<List<String>> ways, boolean sure) {
-        List<String> shown = ways.stream().map(way -> String.join(".", way)).toList();
-        if (shown.contains(name(Field.TEXT))) {
-            return shown.indexOf(name(Field.TEXT));
-        }
-        List<String> last = ways.stream().map(FieldNames::telling).toList();
-        return sure ? find(Field.TEXT, shown, last) : isNamed(Field.TEXT) ? NONE : soleText(last);
+    /** Returns the rule that chooses the text of each row, if a table has several columns that may hold it. */
+    Optional<TextField> textChoice(List<String> columns) {
+        return isWanted(Field.TEXT) && !isNamed(Field.TEXT)
+                ? Optional.of(TextField.ofColumns(columns))
+                        .filter(field -> field.choices().size() > 1)
+                : Optional.empty();
     }
 
-    /** Returns the last meaningful name on a path, such as {@code content} in {@code content.rendered}. */
-    private static String telling(List<String> way) {
-        int last = way.size() - 1;
-        return way.get(last > 0 && VALUES.contains(way.get(last)) ? last - 1 : last);
-    }
-
-    /** Finds the only name that ends like a text column, such as {@code post_content}. */
-    private static int soleText(List<String> among) {
-        List<String> plain = among.stream().map(FieldNames::plain).toList();
-        List<String> texts = plain.stream()
-                .filter(name -> name.endsWith("text") || name.endsWith("body") || name.endsWith("content"))
-                .toList();
-        return texts.size() == 1 ? plain.indexOf(texts.get(0)) : NONE;
+    /** Returns the index of the path through nested objects that the user named as the text, or -1. */
+    int findNamedText(List<List<String>> paths) {
+        List<String> shown = paths.stream().map(path -> String.join(".", path)).toList();
+        return shown.contains(name(Field.TEXT))
+                ? shown.indexOf(name(Field.TEXT))
+                : find(Field.TEXT, shown, paths.stream().map(TextField::telling).toList());
     }
 
     private static int only(Field field, List<String> shown, List<String> names, String name) {
         int first = names.indexOf(name);
         int last = names.lastIndexOf(name);
         if (first != last && !name.isEmpty()) {
-            String found = shown.get(first).equals(shown.get(last))
-                    ? "column " + quote(shown.get(first)) + " twice"
-                    : "columns " + quote(shown.get(first)) + " and " + quote(shown.get(last));
-            throw new MalformedDataException(0, found, "one; see " + field.option());
+            throw field.ambiguous(shown.get(first), shown.get(last));
         }
         return name.isEmpty() ? NONE : first;
     }

@@ -20,12 +20,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the id, text and other fields in the JSON objects of one file. The text is in the requested field, a field with an
- * alternative name, or a nested object, in that order. The previous object's paths are tried first. Not thread-safe.
+ * Finds the id, text and other fields in the JSON objects of one file. The text is in the requested field, or else in the one
+ * that {@link TextField} chooses. The previous object's path is tried first. Not thread-safe.
  */
 final class JsonFields {
     private static final int MAX_DEPTH = 100;
@@ -50,8 +51,11 @@ final class JsonFields {
     private final String idName;
     private List<String> otherText = List.of();
 
-    /** Whether {@link #otherText} is one of the {@link CrawlerFields}, which any other name in the next object outranks. */
-    private boolean crawlerText;
+    /** Whether {@link #otherText} is a second choice, which the next object may improve on. */
+    private boolean provisional;
+
+    /** Whether the last object has a text that is nearer than {@link #otherText}. */
+    private boolean outranked;
 
     private @Nullable String otherId;
     private boolean idSearched;
@@ -62,6 +66,9 @@ final class JsonFields {
 
     /** The offset of each member of the last object that {@link UnusedFields} examines. */
     private final Map<String, Integer> watched = new LinkedHashMap<>();
+
+    /** Whether the last object has its text in the requested field. */
+    private boolean requested;
 
     /** The last path that led to a text. */
     private String lastPath = "";
@@ -74,10 +81,14 @@ final class JsonFields {
     }
 
     /** The fields of an object. If the text is null, {@code wrong} gives the reason. */
-    record Found(@Nullable String id, @Nullable String text, int start, int end, String wrong) {}
+    record Found(@Nullable String id, @Nullable String text, int start, int end, String wrong) {
+        Found withId(@Nullable String newId) {
+            return new Found(newId, text, start, end, wrong);
+        }
+    }
 
-    /** The names that lead to a text, or none, and whether only {@link CrawlerFields} recognizes them. */
-    private record Location(List<String> path, boolean ofCrawler) {}
+    /** The names that lead to a text, or none; see {@link #provisional}. */
+    private record Location(List<String> path, boolean provisional) {}
 
     /** The error for an object whose text is null. */
     String nullText() {
@@ -119,19 +130,27 @@ final class JsonFields {
         return String.join(".", otherText);
     }
 
+    /** The names that lead to the text of the last object, or none if it is in the requested field. */
+    List<String> otherPath() {
+        return requested ? List.of() : otherText;
+    }
+
     /** Finds the id and text. Throws {@link MalformedDataException} if the input is not a JSON object. */
     Found find(String object) {
-        if (crawlerText) {
+        if (provisional) {
             otherText = List.of();
-            crawlerText = false;
         }
         Found found = parse(object);
-        if (found.text() == null && found.wrong().isEmpty()) {
-            Location location = locate(tree(object));
+        String text = found.text();
+        boolean remembered = !otherText.isEmpty() && !requested;
+        if (text == null ? found.wrong().isEmpty() : remembered && (outranked || TextField.isEmpty(text))) {
+            JsonNode root = tree(object);
+            Location location = locate(root);
             otherText = location.path();
-            crawlerText = location.ofCrawler();
+            provisional = location.provisional();
             found = otherText.isEmpty() ? found : parse(object);
-            lastPath = otherText.isEmpty() ? lastPath : otherText();
+            found = unlessError(root, found);
+            lastPath = found.text() == null ? lastPath : otherText();
         } else if (found.wrong().equals(notAString(true))) {
             // The text field is an object such as {"value": "…", "language": "en"}.
             List<String> path = locate(
@@ -145,13 +164,32 @@ final class JsonFields {
             List<String> top = JsonRows.names(tree(object));
             int index = names.find(Field.ID, top);
             otherId = index < 0 ? null : top.get(index);
-            found = index < 0 ? found : parse(object);
+            found = index < 0 ? found : found.withId(parse(object).id());
         }
         return found.text() == null && found.wrong().isEmpty() ? new Found(found.id(), null, 0, 0, noText()) : found;
     }
 
+    /** Fails the error response of a web service. Labelled records are never responses. */
+    private Found unlessError(JsonNode root, Found found) {
+        String text = found.text();
+        if (text == null || names.isNamed(Field.TEXT) || names.isWanted(Field.LABEL)) {
+            return found;
+        }
+        List<String> members = JsonRows.names(root);
+        IntFunction<String> values = i -> {
+            JsonNode value = root.path(members.get(i));
+            return value.isContainerNode() && !value.isEmpty() ? value.toString() : value.asText();
+        };
+        return TextField.error(otherText, text, members, values)
+                .map(error -> new Found(found.id(), null, 0, 0, error))
+                .orElse(found);
+    }
+
     /** Returns an empty text if the text field, or an object around it, has no value; otherwise {@code missing}. */
     Found blank(String object, Found missing) {
+        if (missing.wrong().startsWith(TextField.ERROR)) {
+            return missing;
+        }
         try (JsonParser parser = parser(object)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
                 if (token == JsonToken.START_ARRAY) {
@@ -202,11 +240,13 @@ final class JsonFields {
         try (JsonParser parser = parser(object)) {
             parser.nextToken();
             watched.clear();
+            outranked = false;
             Members members = new Members();
             members.read(parser, 0);
             if (parser.nextToken() != null) {
                 throw new MalformedDataException(0, "extra text after the JSON object", "one object per line");
             }
+            requested = members.asked != null;
             return members.found();
         } catch (IOException e) {
             throw broken(e);
@@ -260,6 +300,11 @@ final class JsonFields {
             while (parser.nextToken() != JsonToken.END_OBJECT) {
                 String field = parser.currentName();
                 JsonToken value = parser.nextToken();
+                outranked |= depth + 1 < otherText.size()
+                        && !field.equals(otherText.get(depth))
+                        && value != JsonToken.VALUE_NULL
+                        && TextField.isName(field)
+                        && !TextField.isMessage(field);
                 boolean inside =
                         value == JsonToken.START_OBJECT && otherText.size() > 1 && field.equals(otherText.get(0));
                 if (depth == 0 && field.equals(textName) && !inside) {
@@ -314,29 +359,41 @@ final class JsonFields {
     }
 
     private Location locate(JsonNode root) {
-        List<List<String>> strings = new ArrayList<>();
+        List<List<String>> paths = new ArrayList<>();
         Map<List<String>, JsonNode> objects = Map.of(List.of(), root);
+        boolean named = names.isNamed(Field.TEXT);
         for (int depth = 1; depth <= MAX_DEPTH && !objects.isEmpty(); depth++) {
             List<List<String>> level = new ArrayList<>();
             objects = descend(objects, level);
-            int index = names.findText(level, true);
-            strings.addAll(level);
+            int index = named ? names.findNamedText(level) : -1;
             if (index >= 0) {
-                return unlessMetadata(level.get(index), strings);
+                return new Location(level.get(index), false);
             }
+            paths.addAll(level);
         }
-        int guessed = names.findText(strings, false);
-        if (names.isNamed(Field.TEXT)) {
-            return new Location(guessed >= 0 ? strings.get(guessed) : List.of(), false);
+        if (named) {
+            return new Location(List.of(), false);
         }
-        return unlessMetadata(guessed >= 0 ? strings.get(guessed) : blocks(root), strings);
+        TextField field = new TextField(paths);
+        int index = field.choose(i -> {
+            JsonNode value = at(root, paths.get(i));
+            return value.isTextual() ? value.asText() : JsonParagraphs.ofText(value);
+        });
+        if (index < 0) {
+            return new Location(blocks(root), false);
+        }
+        String name = TextField.telling(paths.get(index));
+        return new Location(
+                paths.get(index), index != field.first() || !TextField.isKnown(name) || TextField.isMessage(name));
     }
 
-    /** Prefers a crawler's text to no path, and to one that only looks like a text, such as {@code metadata.content}. */
-    private Location unlessMetadata(List<String> path, List<List<String>> strings) {
-        boolean isDoubtful = !names.isNamed(Field.TEXT) && (path.isEmpty() || CrawlerFields.isMetadata(path));
-        int crawled = isDoubtful ? CrawlerFields.findText(strings) : -1;
-        return crawled >= 0 ? new Location(strings.get(crawled), true) : new Location(path, false);
+    /** Returns the value that these names lead to, or a missing node. */
+    static JsonNode at(JsonNode root, List<String> path) {
+        JsonNode node = root;
+        for (String name : path) {
+            node = node.path(name);
+        }
+        return node;
     }
 
     /** Finds the only member whose elements are typed as paragraphs, whatever its name. */
@@ -364,19 +421,13 @@ final class JsonFields {
         return below;
     }
 
-    /** Returns whether an object has at least one text outside arrays of objects, with or without {@link CrawlerFields}. */
-    boolean hasText(JsonNode object, boolean withCrawlers) {
+    /** Returns whether an object has at least one text outside arrays of objects. */
+    boolean hasText(JsonNode object) {
         try {
-            Location location = locate(object);
-            return !location.path().isEmpty() && (withCrawlers || !location.ofCrawler());
+            return !locate(object).path().isEmpty();
         } catch (MalformedDataException several) {
             return true;
         }
-    }
-
-    /** Returns whether the last object's text is in one of the {@link CrawlerFields}. */
-    boolean isCrawlerText() {
-        return crawlerText;
     }
 
     boolean isTextName(String name) {
@@ -384,10 +435,10 @@ final class JsonFields {
         return name.equals(textName)
                 || plain.equals(Field.TEXT.usual())
                 || Field.TEXT.others().contains(plain)
-                || (crawlerText && CrawlerFields.isText(name))
+                || (TextField.isFormat(name) && otherText.stream().anyMatch(TextField::isFormat))
                 || (!otherText.isEmpty()
                         && name.equals(otherText.get(otherText.size() - 1))
-                        && !FieldNames.VALUES.contains(name));
+                        && !TextField.VALUES.contains(name));
     }
 
     /** Returns the path of the text that {@link #find} found in this object. */
@@ -398,7 +449,6 @@ final class JsonFields {
     /** Discards the remembered path, which belonged to a wrapper. */
     void forget() {
         otherText = List.of();
-        crawlerText = false;
         lastPath = "";
         idSearched = false;
     }
@@ -442,14 +492,10 @@ final class JsonFields {
     Map<Field, String> others(String object) {
         Map<Field, String> values = new EnumMap<>(Field.class);
         JsonNode root = tree(object);
-        JsonNode inner = root;
-        for (String name : otherText.subList(0, Math.max(0, otherText.size() - 1))) {
-            inner = inner.path(name);
-        }
         add(root.path("metadata"), values);
         add(root.path("meta"), values);
         if (otherText.size() > 1) {
-            add(inner, values);
+            add(at(root, otherText.subList(0, otherText.size() - 1)), values);
         }
         add(root, values);
         return values;

@@ -85,36 +85,13 @@ record JsonNesting(JsonFields fields) {
     }
 
     private boolean containsText(JsonNode node, boolean candidate) {
-        return containsText(node, candidate, true);
-    }
-
-    private boolean containsText(JsonNode node, boolean candidate, boolean withCrawlers) {
-        if (candidate && node.isObject() && fields.hasText(node, withCrawlers)) {
+        if (candidate && node.isObject() && fields.hasText(node)) {
             return true;
         }
         for (JsonNode child : node) {
-            if (containsText(child, node.isArray(), withCrawlers)) {
+            if (containsText(child, node.isArray())) {
                 return true;
             }
-        }
-        return false;
-    }
-
-    /**
-     * Returns whether an object with a crawler's text at {@code path} contains other records. Further Markdown in the
-     * text's own object, such as {@code markdown_v2}, is a copy of the text.
-     */
-    boolean isWrapper(JsonNode object, List<String> path) {
-        JsonNode node = object;
-        for (String name : path) {
-            for (Map.Entry<String, JsonNode> member : node.properties()) {
-                if (!member.getKey().equals(name)
-                        && !CrawlerFields.isMetadata(List.of(member.getKey()))
-                        && containsText(member.getValue(), true, !CrawlerFields.isText(name))) {
-                    return true;
-                }
-            }
-            node = node.path(name);
         }
         return false;
     }
@@ -205,7 +182,7 @@ record JsonNesting(JsonFields fields) {
         int length = (value.isTextual() ? value.asText() : JsonParagraphs.of(name, value)).length();
         return length > 0 || !value.isObject()
                 ? length
-                : FieldNames.VALUES.stream()
+                : TextField.VALUES.stream()
                         .map(value::path)
                         .filter(JsonNode::isTextual)
                         .mapToInt(text -> text.asText().length())

@@ -1,6 +1,11 @@
 package org.parasift.train.io;
 
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +51,23 @@ public record JsonObject(
         return end - start < LONG_TEXT
                 ? tree()
                 : JsonFields.tree(line.substring(0, start) + "null" + line.substring(end));
+    }
+
+    /** {@return the member names that lead to the text} */
+    public List<String> path() {
+        try (JsonParser parser = JsonFields.parser(line)) {
+            List<String> path = new ArrayList<>();
+            while (parser.nextToken() != null && parser.currentTokenLocation().getCharOffset() < start) {
+                path.clear();
+                JsonStreamContext level = parser.getParsingContext();
+                for (; parser.hasToken(JsonToken.FIELD_NAME) && !level.inRoot(); level = level.getParent()) {
+                    path.add(0, String.valueOf(level.getCurrentName()));
+                }
+            }
+            return path;
+        } catch (IOException e) {
+            throw JsonFields.broken(e);
+        }
     }
 
     /** {@return the object as it appears in the input, including the text before it and its line terminator} */

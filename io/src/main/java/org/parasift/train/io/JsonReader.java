@@ -127,10 +127,6 @@ public final class JsonReader extends DataReader {
 
     /** Returns whether a text belongs to a wrapper, like {@code message} or {@code query.text}, or to one of its articles. */
     private boolean isIncidental(String line, String text) {
-        if (fields.isCrawlerText()) {
-            JsonNode object = JsonFields.tree(line);
-            return nesting.isWrapper(object, fields.path(object));
-        }
         if ((hasText && arrays.isEmpty()) || line.indexOf('{', 1) < 0) {
             return false;
         }
@@ -139,8 +135,12 @@ public final class JsonReader extends DataReader {
         boolean nested = path.size() > 1 && !options.fields().isNamed(Field.TEXT) && !JsonNesting.hasTitle(object);
         boolean brief = text.length() < JsonNesting.ARTICLE_CHARS;
         boolean status = brief && FieldNames.plain(String.join("", path)).matches("message|(status|query|search).*");
+        // What lies beside a page describes it, so only the articles outside its object count.
+        int own = (int) path.stream().takeWhile(name -> !TextField.isFormat(name)).count();
+        List<String> around = own < path.size() ? path.subList(0, own) : path;
         return (nested || status)
-                && nesting.others(object, path).stream().anyMatch(other -> brief || JsonNesting.hasTitle(other));
+                && !around.isEmpty()
+                && nesting.others(object, around).stream().anyMatch(other -> brief || JsonNesting.hasTitle(other));
     }
 
     /** Creates the record of an object; {@code original} is its source, including line breaks. */

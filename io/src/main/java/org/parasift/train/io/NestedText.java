@@ -3,8 +3,12 @@ package org.parasift.train.io;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Finds the text of Parquet rows if it lies in a struct, list or map. Such rows are searched as JSON objects are, both by
@@ -12,6 +16,8 @@ import java.util.Optional;
  */
 public final class NestedText {
     private final JsonFields fields;
+    private final FieldNames names;
+    private final Map<List<String>, Optional<TextField>> choices = new HashMap<>();
 
     /**
      * What a row contains.
@@ -24,6 +30,7 @@ public final class NestedText {
 
     /** Prepares to search the rows of one table. */
     public NestedText(RecordOptions options) {
+        this.names = options.fields();
         this.fields = new JsonFields(options.fields(), new UnusedFields(options, new Notices()));
     }
 
@@ -38,13 +45,50 @@ public final class NestedText {
         if (column >= 0 && paths.stream().anyMatch(path -> path.get(0).equals(columns.get(column)))) {
             return true;
         }
-        if (column < 0 && !fields.isNamed(Field.TEXT) && CrawlerFields.findText(paths) >= 0) {
+        if (!paths.isEmpty() && !fields.isNamed(Field.TEXT) && mayBeChosen(columns, paths)) {
             return true;
         }
         return (column < 0 || !fields.isTextName(columns.get(column)))
                 && paths.stream()
                         .anyMatch(path -> fields.name(Field.TEXT).startsWith(path.get(0) + ".")
                                 || path.stream().anyMatch(fields::isTextName));
+    }
+
+    private static boolean mayBeChosen(List<String> columns, List<List<String>> nested) {
+        List<List<String>> all = new ArrayList<>(nested);
+        columns.forEach(column -> all.add(List.of(column)));
+        try {
+            // A guess is not worth reading the rows as JSON.
+            return new TextField(all)
+                    .choices().stream()
+                            .anyMatch(i -> i < nested.size() && TextField.isName(TextField.telling(nested.get(i))));
+        } catch (MalformedDataException several) {
+            return true; // each row decides
+        }
+    }
+
+    /**
+     * Chooses the text of a row that has no nested text.
+     *
+     * @param cells returns the value in a column, or an empty string
+     * @return the index of the column that holds the text, or -1 if the table has only one that can
+     * @throws MalformedDataException if the row is an error response
+     */
+    public int column(List<String> columns, IntFunction<String> cells) {
+        Optional<TextField> choice = choices.computeIfAbsent(columns, names::textChoice);
+        int column = choice.map(field -> field.choose(cells)).orElse(-1);
+        Optional<String> error = column < 0
+                ? Optional.empty()
+                : TextField.error(List.of(columns.get(column)), cells.apply(column), columns, cells);
+        if (error.isPresent()) {
+            throw new MalformedDataException(0, error.get());
+        }
+        return column;
+    }
+
+    /** {@return the names that lead to the text that {@link #find} last found, unless that is the requested column} */
+    public List<String> path() {
+        return fields.otherPath();
     }
 
     /** Searches a row, which has one value per column. A map is a list of objects with a key and a value. */

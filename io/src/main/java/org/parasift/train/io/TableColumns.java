@@ -1,10 +1,12 @@
 package org.parasift.train.io;
 
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,16 @@ final class TableColumns {
     private final Map<Field, Integer> columns;
     private final Map<Field, String> names = new EnumMap<>(Field.class);
     private final Map<String, Integer> watched = new LinkedHashMap<>();
+    private final List<String> header;
+    private final RecordOptions options;
+    private final Notices notices;
+
+    /** Chooses the text column of each row; null if it is the same in all. */
+    private final @Nullable TextField choice;
+
+    /** The text columns that were reported. */
+    private final Set<Integer> told = new HashSet<>();
+
     private final WrittenText texts;
     private final UnusedFields unused;
 
@@ -25,6 +37,10 @@ final class TableColumns {
      */
     TableColumns(List<String> header, boolean belowTitle, RecordOptions options, Notices notices) {
         this.columns = options.fields().findNeeded(header);
+        this.header = header;
+        this.options = options;
+        this.notices = notices;
+        this.choice = options.fields().textChoice(header).orElse(null);
         this.texts = new WrittenText(options, notices);
         this.unused = new UnusedFields(options, notices);
         if (belowTitle) {
@@ -32,8 +48,9 @@ final class TableColumns {
         }
         columns.forEach((field, column) -> {
             names.put(field, header.get(column));
-            if (field != Field.ID && field != Field.ARTICLE && field != Field.PARAGRAPH) {
-                options.fields().notice(field, header.get(column)).ifPresent(text -> notices.add(text, options.name()));
+            boolean later = field == Field.TEXT && choice != null;
+            if (field != Field.ID && field != Field.ARTICLE && field != Field.PARAGRAPH && !later) {
+                tell(field, column);
             }
         });
         for (int i = 0; i < header.size(); i++) {
@@ -41,6 +58,10 @@ final class TableColumns {
                 watched.putIfAbsent(header.get(i), i);
             }
         }
+    }
+
+    private void tell(Field field, int column) {
+        options.fields().notice(field, header.get(column)).ifPresent(text -> notices.add(text, options.name()));
     }
 
     /** Returns the column name of each field that the table has. */
@@ -53,16 +74,37 @@ final class TableColumns {
         return columns.getOrDefault(Field.TEXT, 0);
     }
 
+    /** Returns the index of the column that holds the text of a row, which is another one if {@link #text()} is empty. */
+    int text(IntFunction<String> cells) {
+        if (choice == null) {
+            return text();
+        }
+        int column = choice.choose(cells);
+        if (told.add(column)) {
+            tell(Field.TEXT, column);
+        }
+        return column;
+    }
+
+    /** Returns the error of a row that is an error response among the articles of a web service, or an empty string. */
+    String error(int text, IntFunction<String> cells) {
+        return choice == null || options.fields().isWanted(Field.LABEL)
+                ? ""
+                : TextField.error(List.of(header.get(text)), cells.apply(text), header, cells)
+                        .orElse("");
+    }
+
     /**
      * Reads the fields of a row.
      *
+     * @param text the row's text column
      * @param cells returns the value in a column, or null if it is unreadable
      * @param escaped whether {@code \n} in the text stands for a line break
      */
-    Map<Field, String> values(IntFunction<@Nullable String> cells, boolean escaped, long line) {
+    Map<Field, String> values(int text, IntFunction<@Nullable String> cells, boolean escaped, long line) {
         Map<Field, String> values = new EnumMap<>(Field.class);
         columns.forEach((field, column) -> {
-            String cell = cells.apply(column);
+            String cell = cells.apply(field == Field.TEXT ? text : column);
             if (cell != null) {
                 values.put(
                         field,

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.RowSampler.Entry;
@@ -31,6 +32,9 @@ public final class TableReader extends DataReader {
     private final int named;
     private int width;
     private int shift;
+
+    /** The text column of the current row, without {@link #shift}. */
+    private int textColumn;
 
     /** The bytes since the last record, as ISO 8859-1. */
     private final StringBuilder skipped = new StringBuilder();
@@ -265,9 +269,12 @@ public final class TableReader extends DataReader {
     private DataRecord parse(long begin, String reason, int whole) {
         number++;
         List<String> errors = new ArrayList<>();
-        int text = columns.text() + shift;
+        IntFunction<String> cells = column -> column + shift < whole ? row.text(window.bytes(), column + shift) : "";
+        textColumn = columns.text(cells);
+        int text = textColumn + shift;
         boolean escaped = header.separator() == '\t' && text < whole && !row.isQuoted(text);
         Map<Field, String> values = columns.values(
+                textColumn,
                 column -> {
                     try {
                         return column + shift < whole ? value(column + shift, begin) : null;
@@ -278,9 +285,9 @@ public final class TableReader extends DataReader {
                 },
                 escaped,
                 begin);
-        String wrong = reason.isEmpty() && !errors.isEmpty() ? errors.get(0) : reason;
+        String wrong = !reason.isEmpty() ? reason : errors.isEmpty() ? columns.error(textColumn, cells) : errors.get(0);
         if (wrong.isEmpty()) {
-            columns.check(values, column -> row.text(window.bytes(), column + shift), begin);
+            columns.check(values, cells, begin);
         }
         Optional<JsonObject> object =
                 options.columns() && wrong.isEmpty() ? Optional.of(object(values, begin)) : Optional.empty();
@@ -302,7 +309,7 @@ public final class TableReader extends DataReader {
             String text = new String(source.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
             source = new String(text.getBytes(charset()), StandardCharsets.ISO_8859_1);
         }
-        return new TableRow(layout, cells, List.of(), source);
+        return new TableRow(layout.withText(textColumn + shift), cells, List.of(), source);
     }
 
     /** Returns the named columns of a row. */
@@ -315,7 +322,7 @@ public final class TableReader extends DataReader {
                 json.append(json.length() == 1 ? "" : ", ")
                         .append(JsonObject.quote(header.names().get(i).strip()))
                         .append(": ");
-                boolean text = has(Field.TEXT) && i == columns.text();
+                boolean text = has(Field.TEXT) && i == textColumn;
                 textStart = text ? json.length() : textStart;
                 json.append(JsonObject.quote(value(i + shift, begin)));
                 textEnd = text ? json.length() : textEnd;

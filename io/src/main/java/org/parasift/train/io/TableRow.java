@@ -56,6 +56,11 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
             names = List.copyOf(names);
         }
 
+        /** Returns the header of a row that has its text in this column. */
+        Header withText(int column) {
+            return column == text ? this : new Header(names, column, separator, lineEnd, byteOrderMark);
+        }
+
         /** Makes the names unique as pandas does: {@code Unnamed: 0} for a blank and {@code url.1} for a repeat. */
         public List<String> keys() {
             Set<String> keys = new LinkedHashSet<>();

@@ -3,11 +3,15 @@ package org.parasift.train.io;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** Finds an article's title among the fields of its record. */
+/** Finds an article's title among the fields of its record, or else in its metadata, as {@code metadata.title}. */
 public final class Title {
     /** Field names as {@link FieldNames#plain} returns them, in order of preference. */
-    private static final List<String> NAMES = List.of("title", "headline", "articletitle", "newstitle", "pagetitle");
+    private static final List<String> NAMES = Stream.of("", "metadata", "meta")
+            .flatMap(prefix -> Stream.of("title", "headline", "articletitle", "newstitle", "pagetitle")
+                    .map(prefix::concat))
+            .toList();
 
     private Title() {}
 

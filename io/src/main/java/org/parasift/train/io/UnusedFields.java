@@ -42,8 +42,7 @@ final class UnusedFields {
             return key.equals(ANSWER)
                     ? options.fields().isWanted(Field.LABEL)
                     : !options.fields().isNamed(Field.TEXT)
-                            && (TEXT_NAME.matcher(plain).find()
-                                    || Field.TEXT.others().contains(plain));
+                            && (TEXT_NAME.matcher(plain).find() || TextField.isName(key));
         });
     }
 
@@ -87,7 +86,7 @@ final class UnusedFields {
                 || CUT.matcher(text)
                         .region(Math.max(0, text.length() - 30), text.length())
                         .find();
-        if (!cut && FieldNames.plain(name).contains("html")) {
+        if (!cut && (FieldNames.plain(name).contains("html") || TextField.isFormat(name))) {
             return false;
         }
         String other = value.apply(name);

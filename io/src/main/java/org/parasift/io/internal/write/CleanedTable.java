@@ -3,6 +3,7 @@ package org.parasift.io.internal.write;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +51,9 @@ final class CleanedTable {
     /** The columns of later records, if the input was scanned beforehand. */
     private final Set<String> expected = new LinkedHashSet<>();
 
+    /** The columns in which those records have their text. */
+    private final Set<String> textKeys = new HashSet<>();
+
     /** Lines that wait for an earlier row of another article, by position. */
     private final NavigableMap<Long, String> waiting = new TreeMap<>();
 
@@ -93,6 +97,9 @@ final class CleanedTable {
         // The paragraph rows of a JSON file need not all have the same members.
         rows(document).stream().map(TableRow::header).distinct().forEach(columns -> {
             List<String> own = columns.keys();
+            if (textKeys.size() < MAX_COLUMNS) {
+                textKeys.add(own.get(columns.text()));
+            }
             for (int i = 0; i < own.size() && expected.size() < MAX_COLUMNS; i++) {
                 if (i != columns.text()) {
                     expected.add(own.get(i));
@@ -146,7 +153,8 @@ final class CleanedTable {
         List<String> names = new ArrayList<>(first.names());
         List<String> own = new ArrayList<>(first.keys());
         // The first text may be a null where later records have an object around their text.
-        if (expected.contains(own.get(first.text())) && !own.contains("text")) {
+        boolean sharesText = own.stream().filter(textKeys::contains).count() > 1;
+        if (expected.contains(own.get(first.text())) && !own.contains("text") && !sharesText) {
             names.set(first.text(), "text");
             own.set(first.text(), "text");
         }
@@ -176,7 +184,7 @@ final class CleanedTable {
     String line(TableRow row, @Nullable String text, @Nullable CleanedArticle result, String where) {
         List<String> cells = cells(row, where);
         if (text != null) {
-            cells.set(Objects.requireNonNull(header).text(), text);
+            cells.set(textColumn(row), text);
         }
         return format(cells, result == null ? ERROR : results(result));
     }
@@ -273,6 +281,17 @@ final class CleanedTable {
         return separator;
     }
 
+    /** Returns where a row's text goes: to the column of its own name if the row also has this table's text column. */
+    private int textColumn(TableRow row) {
+        TableRow.Header target = Objects.requireNonNull(header);
+        if (row.header().names().equals(target.names())) {
+            return row.header().text();
+        }
+        List<String> own = row.header().keys();
+        int named = keys.indexOf(own.get(row.header().text()));
+        return named >= 0 && own.contains(keys.get(target.text())) ? named : target.text();
+    }
+
     /** Returns a row's values in the order of this table's columns. */
     private List<String> cells(TableRow row, String where) {
         TableRow.Header target = Objects.requireNonNull(header);
@@ -287,8 +306,9 @@ final class CleanedTable {
             }
         }
         List<String> cells = new ArrayList<>();
+        int text = textColumn(row);
         for (String key : keys) {
-            String value = cells.size() == target.text() ? row.cell(row.header().text()) : values.remove(key);
+            String value = cells.size() == text ? row.cell(row.header().text()) : values.remove(key);
             cells.add(value == null ? "" : value);
         }
         if (!values.isEmpty()) {
