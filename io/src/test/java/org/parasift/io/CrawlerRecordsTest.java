@@ -34,7 +34,15 @@ class CrawlerRecordsTest {
         {'status': 'completed', 'data': [{'markdown': 'A'}, {'markdown': 'B'}]}                   => A B
         {'data': {'web': [{'title': 'T', 'markdown': 'A'}], 'news': [{'markdown': 'B'}]}}         => A B
         {'data': {'markdown': 'A', 'metadata': {'content': 'x'}}}                                 => A
+        {'data': {'markdown': 'A', 'changeTracking': {'diff': {'text': 'x'}}}}                    => A
+        {'markdown': 'A', 'json': {'content': 'x'}, 'branding': {'fontSizes': {'body': '16px'}}}  => A
+        {'data': {'markdown': 'A', 'json': {'items': [{'text': 'x'}]}}}                           => A
+        {'data': {'json': {'text': 'A'}}}␊{'data': {'json': {'text': 'x'}, 'markdown': 'B'}}      => A B
+        {'html': '', 'markdown': 'A'}␊{'html': 'B', 'markdown': 'x'}␊{'html': ' ', 'markdown': 'C'} => A B C
+        {'data': {'rawHtml': '<p>A</p>'}}                                                         => A
         # Crawl4AI
+        {'html': '', 'markdown': {'raw_markdown': '', 'fit_markdown': 'A'}}                       => A
+        {'url': 'a', 'fit_markdown': 'A'}                                                         => A
         {'url': 'a', 'cleaned_html': '<p>x</p>', &, 'markdown': 'A'}                              => A
         {'markdown': 'A', 'markdown_v2': {'raw_markdown': 'x'}}                                   => A
         {'metadata': {'description': '%'}, &, 'markdown': {'raw_markdown': 'A', 'fit_markdown': '%'}} => A
@@ -49,12 +57,12 @@ class CrawlerRecordsTest {
         [{'pageContent': 'A', 'metadata': {}}, {'pageContent': 'B', 'metadata': {}}]              => A B
         {'lc': 1, 'id': ['langchain', 'Document'], 'kwargs': {'page_content': 'A'}}               => A
         {'page_content': 'A', 'metadata': {'text': 'x'}}                                          => A
-        # Any other text comes first.
+        # Any other text that is as near comes first.
         {'html': '<p>A</p>', &, 'markdown': {'raw_markdown': 'x'}}                                => A
         {'markdown': 'x', 'post_content': 'A'}                                                    => A
         {'markdown': 'x', 'story': {'body': 'A'}}                                                 => A
-        {'markdown': 'x', 'items': [{'text': 'A'}, {'text': 'B'}]}                                => A B
         {'markdown': 'A'}␊{'markdown': 'x', 'body': 'B'}␊{'markdown': 'C'}                        => A B C
+        {'post_content': 'A'}␊{'post_content': 'B', 'alt_text': 'x'}                              => A B
         # Several records in one object
         {'count': 2, 'a': {'markdown': 'A'}, 'b': {'markdown': 'B'}}                              => A B
         {'markdown': {'0': 'A', '1': 'B'}, 'url': {'0': 'a', '1': 'b'}}                           => A B
@@ -69,9 +77,68 @@ class CrawlerRecordsTest {
         url,markdown␊a,A
         url,markdown.fit_markdown,markdown.raw_markdown␊a,x,A
         markdown,post_content␊x,A
+        html,markdown␊,A
+        markdown,html␊x,A
+        markdown,extracted_content␊A,[]
+        data.markdown,data.changeTracking.diff.text␊A,x
+        message,data.content␊,A
         """)
     void tablesAreRead(String table) throws IOException {
         assertThat(read(table, "a.csv")).containsExactly("A");
+    }
+
+    @Test
+    void everyFormatFindsTheTextUrlAndTitle() throws IOException {
+        List<List<String>> table = List.of(
+                List.of("html", "markdown", "metadata.title", "meta.url"),
+                List.of("", "A", "T", "https://a.example/1"),
+                List.of("B", "x", "T", "https://a.example/2"));
+        List<byte[]> files = List.of(
+                TableFiles.csv(table),
+                TableFiles.jsonLines(table),
+                TableFiles.xlsx(List.of(table)),
+                TableFiles.parquet(table));
+        for (byte[] file : files) {
+            assertThat(describe(file)).containsExactly("A T a.example", "B T a.example");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+        {'data': {'title': 'T', 'url': 'https://a.example/1', 'content': 'A'}, 'meta': {'title': 'x'}} => A T a.example
+        {'data': {'markdown': 'A', 'metadata': {'title': ['T', 'x'], 'sourceURL': 'https://a.example'}}} => A T a.example
+        {'title': 'T', 'markdown': {'raw_markdown': 'A'}, 'metadata': {'title': 'x', 'url': 'https://a.example'}} => A T a.example
+        {'kwargs': {'page_content': 'A', 'metadata': {'title': 'T', 'source': 'https://a.example'}}}   => A T a.example
+        {'title': 'T', 'text': 'A', 'related': {'text': '', 'metadata': {'url': 'https://x.example'}}} => A T
+        data.title,data.url,data.content␊T,https://a.example/1,A                                       => A T a.example
+        # Error responses
+        {'data': {'content': 'A'}}␊{'data': null, 'code': 422, 'message': 'x'}␊{'data': {'content': 'B'}} => A/error/B
+        {'message': 'A', 'code': 200, 'error': null}␊{'status': 'error', 'message': 'x'}               => A/error
+        {'error': {'message': 'x'}}␊{'success': false, 'message': 'x'}                                 => error/error
+        {'success': false, 'message': 'x', 'items': [{'title': 'T', 'text': 'A'}]}                     => A T
+        code,message,data.content␊200,,A␊422,x,                                                        => A/error
+        status,message␊500,A                                                                           => A
+        # Neither the default field nor a reference is replaced.
+        text,markdown␊,x                                                                               => ``
+        article,body␊7,                                                                                => ``
+        """)
+    void theArticleIsDescribed(String input, String expected) throws IOException {
+        byte[] bytes = input.replace('␊', '\n').replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        assertThat(String.join("/", describe(bytes))).isEqualTo(expected);
+    }
+
+    /** Returns the text, title and site of each record. */
+    private static List<String> describe(byte[] file) throws IOException {
+        List<String> records = new ArrayList<>();
+        ReadOptions options = ReadOptions.DEFAULT.withEmptyRows(true);
+        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(file), "a.csv", options)) {
+            documents.forEachRemaining(document -> records.add(
+                    document instanceof Document.Text text
+                            ? String.join(" ", text.article().text(), text.title(), text.site())
+                                    .strip()
+                            : "error"));
+        }
+        return records;
     }
 
     @Test

@@ -55,6 +55,19 @@ class ParquetCorpusTest {
     }
 
     @Test
+    void theTextOfEachRowIsChosenAsOnTheCommandLine() throws Exception {
+        write(
+                "in/1.parquet",
+                "('a', null, 'One.', null, 200), ('b', 'Two.', 'No.', null, 200), ('c', null, null, 'Timed out', 422)"
+                        + " as t(id, html, markdown, message, code)");
+        assertThat(judged(folder.resolve("in"), "id", "text", "status"))
+                .containsExactly(
+                        "{\"id\":\"a\",\"text\":\"One.\",\"status\":\"ok\"}",
+                        "{\"id\":\"b\",\"text\":\"Two.\",\"status\":\"ok\"}",
+                        "{\"id\":\"c\",\"status\":\"error\"}");
+    }
+
+    @Test
     void rowsOfAnotherTypeAreErrorsWhateverTheOrderOfTheFiles() throws Exception {
         String texts = "('a', 'The talks go on.', 1), ('b', 'Troops crossed the border.', 2) as t(id, text, n)";
         String numbers = "('c', 5L, 3) as t(id, text, n)";

@@ -34,7 +34,7 @@ final class BinaryTableReader extends DataReader {
     BinaryTableReader(TypedRows rows, RecordOptions options) throws IOException {
         super(new ByteWindow(InputStream.nullInputStream(), Optional.empty()), options, rows.notices);
         this.rows = rows;
-        Table first = rows.schema().isEmpty() ? nextSheet() : new Table("", "", rows.schema(), false);
+        Table first = rows.schema().isEmpty() ? nextSheet() : new Table("", "", rows.schema(), false, List.of());
         if (first == null) {
             throw problem == null
                     ? new MalformedDataException(0, "an empty workbook", "a table with a header")
@@ -105,15 +105,27 @@ final class BinaryTableReader extends DataReader {
                 best = search.offer(TypedRows.cells(row)) ? head.size() : best;
                 head.add(row);
             }
+            List<List<String>> cells = new ArrayList<>();
+            for (Row row : head) {
+                cells.add(TypedRows.cells(row));
+            }
+            int header = options.fields().isNumbered()
+                    ? ColumnNumbers.header(options.fields(), cells).orElse(-1)
+                    : best;
             try {
-                Table found = new Table(sheet, suffix, TypedRows.cells(head.get(best)), best > 0);
-                found.lastRow = head.get(best).number();
-                for (int i = head.size() - 1; i > best; i--) {
+                int width = cells.stream().mapToInt(List::size).max().orElseThrow();
+                Table found = header < 0
+                        ? new Table(sheet, suffix, Collections.nCopies(width, ""), false, cells.get(0))
+                        : new Table(sheet, suffix, cells.get(header), header > 0, List.of());
+                found.lastRow = header < 0 ? head.get(0).number() - 1 : head.get(header).number();
+                for (int i = head.size() - 1; i > header; i--) {
                     ahead.push(head.get(i));
                 }
                 return found;
             } catch (MalformedDataException e) {
-                problem = problem == null ? e : problem;
+                if (problem == null) {
+                    problem = new MalformedDataException(0, ColumnNumbers.withAdvice(e, options.fields(), cells));
+                }
                 head.forEach(this::skip);
                 for (Row row = take(sheet); row != null; row = take(sheet)) {
                     skip(row);
@@ -163,11 +175,13 @@ final class BinaryTableReader extends DataReader {
         /** The number of the last row of a sheet that was returned, or of the header. */
         long lastRow;
 
-        /** {@code suffix} follows the file name in messages. */
-        Table(String sheet, String suffix, List<String> names, boolean belowTitle) {
+        /** {@code suffix} follows the file name in messages. Only a table without a header has a {@code firstRow}. */
+        Table(String sheet, String suffix, List<String> names, boolean belowTitle, List<String> firstRow) {
             this.sheet = sheet;
             this.own = options.withName(options.name() + suffix);
-            this.columns = new TableColumns(names, belowTitle, own, notices);
+            this.columns = firstRow.isEmpty()
+                    ? new TableColumns(names, belowTitle, own, notices)
+                    : TableColumns.numbered(names.size(), firstRow, own, notices);
             this.header = new TableRow.Header(names, columns.text(), ',', "\n", "");
             this.layout = new ArticleFields(own, notices);
             this.sampler = new RowSampler(layout, columns.names(), this::read, () -> false);
@@ -207,7 +221,8 @@ final class BinaryTableReader extends DataReader {
                 literals.add("null");
             }
             if (cells.stream().skip(width).anyMatch(cell -> !cell.isBlank())) {
-                notices.add("cells to the right of the header are ignored", own.place(line));
+                String limit = header.isAbsent() ? "column " + width : "the header";
+                notices.add("cells to the right of " + limit + " are ignored", own.place(line));
             }
             int text = columns.text(cells::get);
             TableRow all = new TableRow(header.withText(text), cells.subList(0, width), literals.subList(0, width), "");

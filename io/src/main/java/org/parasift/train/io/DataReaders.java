@@ -77,6 +77,10 @@ public final class DataReaders {
         UnsupportedFormat.refuse(head.getBytes(StandardCharsets.ISO_8859_1));
         String text = head.stripLeading();
         boolean labelled = options.fields().isWanted(Field.LABEL);
+        // A value of a table without a header may begin like any other format.
+        if (options.fields().isNumbered() && !json.orElseGet(() -> beginsJson(text))) {
+            return new TableReader(window, options, () -> false);
+        }
         boolean mayBeFastText = labelled && !json.orElseGet(() -> beginsJson(text));
         if (mayBeFastText && text.lines().limit(1).anyMatch(FastTextReader::hasLabel)) {
             return new FastTextReader(window, options, head);
@@ -90,7 +94,7 @@ public final class DataReaders {
                     : new JsonReader(window, options, "");
         }
         try {
-            return new TableReader(window, options);
+            return new TableReader(window, options, () -> false);
         } catch (MalformedDataException noHeader) {
             // A fastText file may begin with a line that has no label.
             if (mayBeFastText

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /**
  * Maps fields to column or JSON member names. An exact match is preferred, then one that ignores case and punctuation,
  * then an alternative name from {@link Field} unless the user gave a name. An empty name means that the column is
- * absent.
+ * absent. In a table, a number that is not a name selects a column by its position, from 1.
  *
  * @param names the name of each requested field
  * @param textNeeded whether a text column is required
@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     private static final Pattern GENERIC = Pattern.compile("position|pos|order|seq|sequence|index|idx|line.*");
 
+    private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,8}");
     private static final int NONE = -1;
 
     /** A longer string is a value, not a column name. */
@@ -42,6 +43,26 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return field == Field.LABEL || (field == Field.TEXT && textNeeded) || (isNamed(field) && !isAbsent(field));
     }
 
+    /** Returns the required fields. */
+    List<Field> needed() {
+        return names.keySet().stream().filter(this::isNeeded).toList();
+    }
+
+    /** Returns the field that identifies a table: the text, or the label if the texts are elsewhere. */
+    Field leading() {
+        return textNeeded || isNamed(Field.TEXT) ? Field.TEXT : Field.LABEL;
+    }
+
+    /** {@return whether the text column is given as a number, so that a table may have no header} */
+    public boolean isNumbered() {
+        return number(name(leading())) >= 0;
+    }
+
+    /** Returns the number that a name consists of, or -1. */
+    static int number(String name) {
+        return NUMBER.matcher(name).matches() ? Integer.parseInt(name) : NONE;
+    }
+
     boolean isWanted(Field field) {
         return names.containsKey(field);
     }
@@ -53,7 +74,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         for (Field field : names.keySet()) {
             boolean found = plain.contains(plain(name(field)))
                     || (!isNamed(field) && field.others().stream().anyMatch(plain::contains));
-            if (!found && (field == Field.LABEL || (field == Field.TEXT && textNeeded))) {
+            if (!found && number(name(field)) < 0 && (field == Field.LABEL || (field == Field.TEXT && textNeeded))) {
                 return 0;
             }
             known += found ? 1 : 0;
@@ -126,12 +147,27 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
      */
     public Map<Field, Integer> findNeeded(List<String> among) {
         Map<Field, Integer> found = find(among);
-        for (Field field : names.keySet()) {
-            if (isNeeded(field) && !found.containsKey(field)) {
-                throw missing(field, among);
+        for (Field field : needed()) {
+            if (!found.containsKey(field)) {
+                found.put(field, position(field, among, found.getOrDefault(Field.TEXT, NONE)));
             }
         }
         return found;
+    }
+
+    /** Returns the index of the column that a field's number selects. Where numbers are names, none is a position. */
+    private int position(Field field, List<String> among, int text) {
+        int number = number(name(field));
+        if (number >= 0 && text != NONE && number(among.get(text).strip()) == number) {
+            throw new MalformedDataException(0, field.option() + " " + number, "another column than the text's");
+        }
+        boolean numbered = among.stream()
+                .mapToInt(name -> number(name.strip()))
+                .anyMatch(name -> name >= 0 && name <= among.size());
+        if (numbered || number < 1 || number > among.size() || number - 1 == text) {
+            throw missing(field, among);
+        }
+        return number - 1;
     }
 
     /** Returns the index of the name that holds a field, or -1. Ambiguous matches are refused. */
@@ -194,7 +230,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     MalformedDataException missing(Field field, List<String> among) {
         List<String> named = new ArrayList<>(among);
         named.removeIf(String::isBlank);
-        if (named.stream().anyMatch(name -> !mayBeName(name))) {
+        if (named.stream().anyMatch(name -> !mayBeName(name) && !(isNumbered() && number(name.strip()) >= 0))) {
             return new MalformedDataException(
                     0, "no header with a column " + quote(name(field)), "column names in the first row");
         }
@@ -202,6 +238,28 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         String columns = shown.length() > 300 ? shown.substring(0, 300) + "…" : shown;
         return new MalformedDataException(
                 0, "no column " + quote(name(field)), "it among the columns " + columns + "; see " + field.option());
+    }
+
+    /**
+     * Checks that the required fields are columns of a table without a header.
+     *
+     * @throws MalformedDataException if one is given as a name, or the table is too narrow
+     */
+    void requireNumbers(int width) {
+        for (Field field : needed()) {
+            int number = number(name(field));
+            if (number < 0) {
+                throw new MalformedDataException(
+                        0,
+                        "no header with a column " + quote(name(field)),
+                        "a number for " + field.option() + " too, because " + leading().option() + " " + name(leading())
+                                + " reads the first row as data");
+            }
+            if (number < 1 || number > width) {
+                throw new MalformedDataException(
+                        0, "no column " + number, "a number from 1 to " + width + " for " + field.option());
+            }
+        }
     }
 
     /** Returns whether the field names alone show that records are paragraphs. */

@@ -82,6 +82,10 @@ final class JsonFields {
 
     /** The fields of an object. If the text is null, {@code wrong} gives the reason. */
     record Found(@Nullable String id, @Nullable String text, int start, int end, String wrong) {
+        boolean isErrorResponse() {
+            return wrong.startsWith(TextField.ERROR);
+        }
+
         Found withId(@Nullable String newId) {
             return new Found(newId, text, start, end, wrong);
         }
@@ -187,7 +191,7 @@ final class JsonFields {
 
     /** Returns an empty text if the text field, or an object around it, has no value; otherwise {@code missing}. */
     Found blank(String object, Found missing) {
-        if (missing.wrong().startsWith(TextField.ERROR)) {
+        if (missing.isErrorResponse()) {
             return missing;
         }
         try (JsonParser parser = parser(object)) {
@@ -383,8 +387,10 @@ final class JsonFields {
             return new Location(blocks(root), false);
         }
         String name = TextField.telling(paths.get(index));
+        boolean rivalled = !TextField.isKnown(name) && field.choices().size() > 1;
         return new Location(
-                paths.get(index), index != field.first() || !TextField.isKnown(name) || TextField.isMessage(name));
+                paths.get(index),
+                index != field.first() || rivalled || TextField.isFormat(name) || TextField.isMessage(name));
     }
 
     /** Returns the value that these names lead to, or a missing node. */

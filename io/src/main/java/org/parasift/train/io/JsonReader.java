@@ -121,7 +121,7 @@ public final class JsonReader extends DataReader {
             throw e;
         }
         boolean wrapper =
-                found.text() == null ? found.wrong().equals(fields.noText()) : isIncidental(line, found.text());
+                found.text() == null ? found.wrong().equals(fields.noText()) || (found.isErrorResponse() && isIncidental(line, "")) : isIncidental(line, found.text());
         return wrapper && unwrap(line, found.text() == null) ? null : record(line, found, text);
     }
 

@@ -80,8 +80,13 @@ final class RowSplitter {
 
     /** Takes the column count and quoting style from the current row, which is the header. */
     void headerSeen() {
-        columns = count;
-        allQuoted = count > 0 && how[0] != PLAIN;
+        expect(count, count > 0 && how[0] != PLAIN);
+    }
+
+    /** Sets the column count, and whether TSV values are quoted even if they need not be. */
+    void expect(int width, boolean quoted) {
+        columns = width;
+        allQuoted = quoted;
     }
 
     /** Sets whether TSV values that contain a comma are quoted, as in Excel's output. */

@@ -1,5 +1,6 @@
 package org.parasift.train.io;
 
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -60,7 +61,24 @@ final class TableColumns {
         }
     }
 
+    /** Locates the fields of a table without a header by their numbers. */
+    static TableColumns numbered(int width, List<String> firstRow, RecordOptions options, Notices notices) {
+        options.fields().requireNumbers(width);
+        TableRow.Header absent = new TableRow.Header(Collections.nCopies(width, ""), 0, ',', "\n", "");
+        if (ColumnNumbers.resemblesHeader(options.fields(), firstRow)) {
+            notices.add(
+                    "the first row looks like a header, but is read as data (give column names instead of numbers)",
+                    options.name());
+        }
+        return new TableColumns(absent.selectors(), false, options, notices);
+    }
+
     private void tell(Field field, int column) {
+        int number = FieldNames.number(options.fields().name(field));
+        if (number >= 0 && number != column + 1) {
+            notices.add(
+                    field.option() + " " + number + " selects the column with that name in the header", options.name());
+        }
         options.fields().notice(field, header.get(column)).ifPresent(text -> notices.add(text, options.name()));
     }
 

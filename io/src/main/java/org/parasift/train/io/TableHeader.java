@@ -1,7 +1,10 @@
 package org.parasift.train.io;
 
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,15 +13,17 @@ import org.parasift.train.io.RowSplitter.Quotes;
 
 /**
  * A table's header and separator. The separator is the one that yields the requested column names. Blank lines, a title and a line
- * such as {@code sep=;} may precede the header.
+ * such as {@code sep=;} may precede the header. If the text column is a number, see {@link ColumnNumbers}.
  *
  * @param separator the byte between values, as ISO 8859-1; 0 if there is only one column
- * @param names the column names
+ * @param names the column names, which are all empty if there is no header
  * @param row splits the remaining rows
  * @param line the line after the header, counted from 1
  * @param title whether anything but blank lines precedes the header
+ * @param firstRow the first row of a table without a header
  */
-record TableHeader(char separator, List<String> names, RowSplitter row, long line, boolean title) {
+record TableHeader(
+        char separator, List<String> names, RowSplitter row, long line, boolean title, Optional<FirstRows.Row> firstRow) {
     private static final String SEPARATORS = ",;\t|";
 
     private static final int HEAD = 1 << 16;
@@ -31,12 +36,15 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
      *
      * @throws MalformedDataException if a required column is missing
      */
-    static TableHeader find(ByteWindow window, FieldNames fields) throws IOException {
+    static TableHeader find(ByteWindow window, RecordOptions options, BooleanSupplier stalled) throws IOException {
+        FieldNames fields = options.fields();
+        if (fields.isNumbered()) {
+            return numbered(window, options, stalled);
+        }
         while (true) {
             boolean whole = window.ended() || window.size() > HEAD;
             Candidate best = Candidate.NONE;
-            String declared = declaredSeparator(window);
-            for (char separator : (declared.isEmpty() ? SEPARATORS : declared).toCharArray()) {
+            for (char separator : separators(window).toCharArray()) {
                 Candidate found = find(window, fields, separator);
                 best = found.isBetterThan(best) ? found : best;
             }
@@ -48,6 +56,59 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
             }
             window.fill();
         }
+    }
+
+    private static TableHeader numbered(ByteWindow window, RecordOptions options, BooleanSupplier stalled)
+            throws IOException {
+        while (firstLine(window) == window.size() && window.size() < MAX_SEPARATOR_LINE && window.fill()) {}
+        FieldNames fields = options.fields();
+        int skipped = separatorLine(window);
+        FirstRows sample = FirstRows.read(window, separators(window), skipped, options.largest(), stalled);
+        if (sample.rows().isEmpty()) {
+            throw window.ended()
+                    ? new MalformedDataException(0, "an empty file", "a table")
+                    : new MalformedDataException(1, RecordOptions.tooLarge(options.largest()));
+        }
+        OptionalInt header = ColumnNumbers.header(fields, sample.cells());
+        if (header.isPresent()) {
+            FirstRows.Row named = sample.rows().get(header.getAsInt());
+            int start = window.start() + named.start();
+            return new Candidate(sample.separator(), start, named.line(), named.cells(), 0, header.getAsInt() == 0, true)
+                    .header(window, fields);
+        }
+        RowSplitter row = new RowSplitter(sample.separator());
+        row.expect(sample.width(), sample.isQuoted(FieldNames.number(fields.name(fields.leading())) - 1));
+        window.pass(window.start() + skipped);
+        return new TableHeader(
+                sample.separator(),
+                Collections.nCopies(sample.width(), ""),
+                row,
+                skipped > 0 ? 2 : 1,
+                false,
+                Optional.of(sample.rows().get(0)));
+    }
+
+    private static String separators(ByteWindow window) {
+        String declared = declaredSeparator(window);
+        return declared.isEmpty() ? SEPARATORS : declared;
+    }
+
+    /** Returns the length of a first line that declares the separator, with its terminator, or 0. */
+    private static int separatorLine(ByteWindow window) {
+        if (declaredSeparator(window).isEmpty()) {
+            return 0;
+        }
+        int end = window.start() + firstLine(window);
+        return end - window.start() + (window.raw(end, Math.min(end + 2, window.end())).equals("\r\n") ? 2 : 1);
+    }
+
+    /** Returns the length of the first line, as far as it has arrived. */
+    private static int firstLine(ByteWindow window) {
+        int length = 0;
+        while (length < window.size() && !window.isLineEnd(length)) {
+            length++;
+        }
+        return length;
     }
 
     /** Returns the separator that the first line declares, as ISO 8859-1, or an empty string. */
@@ -79,7 +140,8 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
             try {
                 fields.findNeeded(names);
             } catch (MalformedDataException e) {
-                throw new MalformedDataException(line, String.valueOf(e.getMessage()));
+                FirstRows sample = FirstRows.of(window, separators(window), separatorLine(window));
+                throw new MalformedDataException(line, ColumnNumbers.withAdvice(e, fields, sample.cells()));
             }
             char known = names.size() == 1 ? 0 : separator;
             RowSplitter row = new RowSplitter(known);
@@ -87,7 +149,7 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
             row.headerSeen();
             long below = line + TextDecoder.lines(window.bytes(), start, row.next());
             window.pass(row.next());
-            return new TableHeader(known, names, row, below, !first);
+            return new TableHeader(known, names, row, below, !first, Optional.empty());
         }
     }
 

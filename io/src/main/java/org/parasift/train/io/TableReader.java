@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.parasift.train.io.RowSampler.Entry;
 import org.parasift.train.io.RowSplitter.Quotes;
 
 /**
- * Reads the rows of a delimited table with a header. A row that is too large, has the wrong number of values or is not
+ * Reads the rows of a delimited table. A row that is too large, has the wrong number of values or is not
  * text becomes a failed record. Only quotes that cannot be interpreted end the file.
  */
 public final class TableReader extends DataReader {
@@ -48,21 +49,29 @@ public final class TableReader extends DataReader {
 
     /** Reads decompressed bytes up to the header. Throws {@link MalformedDataException} if it names no text column. */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
-        this(new ByteWindow(in, options.encoding()), options);
+        this(in, options, () -> false);
     }
 
-    TableReader(ByteWindow window, RecordOptions options) throws IOException {
+    /** Opens a stream that is {@linkplain #interactive interactive} from its first row, which may not be a header. */
+    public TableReader(InputStream in, RecordOptions options, BooleanSupplier isStalled) throws IOException {
+        this(new ByteWindow(in, options.encoding()), options, isStalled);
+    }
+
+    TableReader(ByteWindow window, RecordOptions options, BooleanSupplier isStalled) throws IOException {
         super(window, options);
-        this.header = TableHeader.find(window, options.fields());
+        this.stalled = isStalled;
+        this.header = TableHeader.find(window, options, isStalled);
         this.row = header.row();
         this.line = header.line();
         this.width = header.names().size();
-        this.named = named(header.names());
+        this.named = header.firstRow().isPresent() ? width : named(header.names());
         skipped.append(window.input().isMarked() ? "\u00EF\u00BB\u00BF" : "").append(window.raw(0, window.start()));
 
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
-        this.columns = new TableColumns(header.names(), header.title(), options, notices);
+        this.columns = header.firstRow()
+                .map(first -> TableColumns.numbered(width, first.cells(), options, notices))
+                .orElseGet(() -> new TableColumns(header.names(), header.title(), options, notices));
         this.sampler = new RowSampler(
                 articles, columns.names(), this::read, () -> window.size() == 0 && stalled.getAsBoolean());
         String separator = new String(new byte[] {(byte) header.separator()}, Charsets.WINDOWS_1252);
@@ -70,7 +79,7 @@ public final class TableReader extends DataReader {
                 header.names(),
                 columns.text(),
                 header.separator() == 0 ? ',' : separator.charAt(0),
-                skipped.toString().endsWith("\r\n") ? "\r\n" : "\n",
+                header.firstRow().map(FirstRows.Row::lineEnd).orElse(skipped.toString().endsWith("\r\n") ? "\r\n" : "\n"),
                 window.input().byteOrderMark() ? "\uFEFF" : "");
     }
 
@@ -189,7 +198,8 @@ public final class TableReader extends DataReader {
     /** Returns whether a row repeats the header, as in concatenated tables. */
     private boolean isHeader() {
         List<String> names = header.names();
-        return row.count() == names.size()
+        return header.firstRow().isEmpty()
+                && row.count() == names.size()
                 && row.end() - window.start() <= longestHeader
                 && IntStream.range(0, names.size())
                         .allMatch(i -> row.text(window.bytes(), i).equals(names.get(i)));
@@ -230,7 +240,7 @@ public final class TableReader extends DataReader {
         if (count < width && count >= named + shift) {
             return ""; // only unnamed columns are missing
         }
-        if (number == 0 && count == width + 1 && isRowName()) {
+        if (number == 0 && count == width + 1 && header.firstRow().isEmpty() && isRowName()) {
             shift = 1; // R names its rows, but not the column with their names
             width++;
             List<String> names = new ArrayList<>(layout.names());
@@ -238,7 +248,8 @@ public final class TableReader extends DataReader {
             layout = new TableRow.Header(
                     names, layout.text() + 1, layout.separator(), layout.lineEnd(), layout.byteOrderMark());
         }
-        return count == width ? "" : count + " columns (expected " + width + ", as in the header)";
+        String model = header.firstRow().isPresent() ? "the other rows" : "the header";
+        return count == width ? "" : count + " columns (expected " + width + ", as in " + model + ")";
     }
 
     private boolean isRowName() {
@@ -317,10 +328,11 @@ public final class TableReader extends DataReader {
         StringBuilder json = new StringBuilder("{");
         int textStart = 0;
         int textEnd = 0;
-        for (int i = 0; i < header.names().size(); i++) {
-            if (!header.names().get(i).isBlank() && i + shift < row.count()) {
+        List<String> names = header.firstRow().isPresent() ? layout.selectors() : header.names();
+        for (int i = 0; i < names.size(); i++) {
+            if (!names.get(i).isBlank() && i + shift < row.count()) {
                 json.append(json.length() == 1 ? "" : ", ")
-                        .append(JsonObject.quote(header.names().get(i).strip()))
+                        .append(JsonObject.quote(names.get(i).strip()))
                         .append(": ");
                 boolean text = has(Field.TEXT) && i == textColumn;
                 textStart = text ? json.length() : textStart;

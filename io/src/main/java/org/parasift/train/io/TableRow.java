@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * All columns of an input row, so that writers can pass them through.
@@ -44,7 +45,7 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
     /**
      * The columns and dialect of a table.
      *
-     * @param names the column names as written
+     * @param names the column names as written; all are empty if the table has no header
      * @param text the index of the text column
      * @param separator the character between values
      * @param lineEnd the line terminator
@@ -56,6 +57,20 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
             names = List.copyOf(names);
         }
 
+        /** {@return whether the table has no header row} */
+        public boolean isAbsent() {
+            return names.stream().allMatch(String::isEmpty);
+        }
+
+        /** {@return the names by which options select the columns, which are numbers from 1 if there is no header} */
+        public List<String> selectors() {
+            return isAbsent()
+                    ? IntStream.rangeClosed(1, names.size())
+                            .mapToObj(Integer::toString)
+                            .toList()
+                    : names;
+        }
+
         /** Returns the header of a row that has its text in this column. */
         Header withText(int column) {
             return column == text ? this : new Header(names, column, separator, lineEnd, byteOrderMark);
@@ -65,7 +80,7 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         public List<String> keys() {
             Set<String> keys = new LinkedHashSet<>();
             Map<String, Integer> repeats = new HashMap<>();
-            for (String name : names) {
+            for (String name : selectors()) {
                 String stem = name.isBlank() ? "Unnamed: " + keys.size() : name.strip();
                 String key = stem;
                 while (!keys.add(key)) {

@@ -3,7 +3,8 @@
  * subclasses {@link org.parasift.train.io.TableReader} and {@link org.parasift.train.io.JsonReader}.
  *
  * <p>Delimited text, sheets and Parquet share {@code HeaderSearch} and {@code TableColumns}. Parquet rows with a nested
- * text go through the JSON reader.
+ * text go through the JSON reader. {@code TextField} chooses the text in all formats. {@code ColumnNumbers} decides whether a
+ * table has no header, and {@code FirstRows} then finds its separator.
  *
  * <p>{@link org.parasift.train.io.Field} lists the recognized column names. {@link org.parasift.train.io.Decompression},
  * {@link org.parasift.train.io.EncodedInput} and {@link org.parasift.train.io.TextDecoder} turn bytes into text. Output goes

@@ -120,7 +120,8 @@ class CorpusReaderTest {
                 Arguments.of(
                         "unknown columns",
                         "sort,words\na,b\n",
-                        ":1: no column 'text' (expected it among the columns sort, words; see --text-column)"),
+                        ":1: no column 'text' (expected it among the columns sort, words; see --text-column); for a table"
+                                + " without a header, give column numbers: --text-column 2 --label-column 1"),
                 Arguments.of(
                         "column twice",
                         "label,text,text\na,b,c\n",

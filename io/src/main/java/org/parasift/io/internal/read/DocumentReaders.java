@@ -54,7 +54,7 @@ public final class DocumentReaders {
         return switch (format) {
             case TEXT, HTML, XML, MHTML -> new FileArticles(in, name, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
-            case CSV, TSV -> records.apply(new TableReader(in, how).interactive(stalled));
+            case CSV, TSV -> records.apply(new TableReader(in, how, stalled));
             case JSONL ->
                 records.apply(new JsonReader(in, how, blank)
                         .withBlankTexts(options.emptyRows())

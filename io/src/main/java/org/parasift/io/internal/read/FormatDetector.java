@@ -51,6 +51,9 @@ final class FormatDetector {
 
     private static final List<String> SEPARATORS = List.of("\t", ",", ";", "|");
 
+    /** The formats of the suffixes that delimited tables have. */
+    private static final Set<Format> DELIMITED = Set.of(Format.CSV, Format.TSV, Format.TEXT);
+
     private static final Set<String> TEXT_COLUMNS = Set.of("text", "body", "content", "maintext", "articletext");
 
     private static final Set<String> OTHER_COLUMNS = Set.of(
@@ -77,6 +80,12 @@ final class FormatDetector {
         }
         Optional<Format> named = Format.of(name).filter(format -> format != Format.XLSX && format != Format.PARQUET);
         String start = start(head);
+        boolean mayBeTable = !isMarkdown(name) && named.map(DELIMITED::contains).orElse(true);
+        if (mayBeTable && isNumbered(options) && !DataReaders.beginsJson(start)) {
+            // Without a header, the first value may begin like any other format.
+            return named.filter(format -> format != Format.TEXT)
+                    .orElse(firstLine(start).indexOf('\t') >= 0 ? Format.TSV : Format.CSV);
+        }
         // Markdown may begin with an element of HTML.
         Optional<Format> found = byContent(start, isMarkdown(name));
         if (found.isPresent()) {
@@ -95,6 +104,10 @@ final class FormatDetector {
         return likely == Format.JSONL && !json ? knownTable(start, options).orElse(likely) : likely;
     }
 
+    private static boolean isNumbered(ReadOptions options) {
+        return options.ofRecords("", false).fields().isNumbered();
+    }
+
     static boolean isMarkdown(String name) {
         return MARKDOWN.matcher(name).find();
     }
@@ -103,6 +116,7 @@ final class FormatDetector {
     static boolean isDecided(byte[] head, ReadOptions options) {
         return head[head.length - 1] == '\n'
                 && (DataReaders.beginsJson(start(head))
+                        || (isNumbered(options) && start(head).matches("(?s)[^\\[{].*"))
                         || knownHeader(start(head), options, false).isPresent());
     }
 

@@ -28,7 +28,10 @@ import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
 
-/** Formats records as the rows of one table, whose header comes from the first record. Not thread-safe. */
+/**
+ * Formats records as the rows of one table, whose header comes from the first record. A table without a header
+ * stays without one, unless it gets columns that have names. Not thread-safe.
+ */
 final class CleanedTable {
     private static final int MAX_COLUMNS = 10_000;
 
@@ -47,6 +50,9 @@ final class CleanedTable {
     private TableRow.@Nullable Header header;
     private List<String> keys = List.of();
     private char separator = ',';
+
+    /** Whether the input has no header, so that its columns are known only by their numbers. */
+    private boolean numbered;
 
     /** The columns of later records, if the input was scanned beforehand. */
     private final Set<String> expected = new LinkedHashSet<>();
@@ -150,7 +156,7 @@ final class CleanedTable {
         if (header != null) {
             return "";
         }
-        List<String> names = new ArrayList<>(first.names());
+        List<String> names = new ArrayList<>(first.selectors());
         List<String> own = new ArrayList<>(first.keys());
         // The first text may be a null where later records have an object around their text.
         boolean sharesText = own.stream().filter(textKeys::contains).count() > 1;
@@ -163,7 +169,9 @@ final class CleanedTable {
         header = new TableRow.Header(names, first.text(), first.separator(), first.lineEnd(), first.byteOrderMark());
         keys = header.keys();
         separator = tabs ? '\t' : fromTsv ? ',' : first.separator();
-        StringBuilder lines = new StringBuilder(first.byteOrderMark() + format(names, resultNames));
+        numbered = first.isAbsent() && names.stream().allMatch(name -> name.matches("[0-9]+"));
+        StringBuilder lines = new StringBuilder(first.byteOrderMark());
+        lines.append(numbered && resultNames.isEmpty() ? "" : format(names, resultNames));
         earlyPlaceholders.forEach(row -> lines.append(row.get()));
         return lines.toString();
     }
@@ -171,7 +179,7 @@ final class CleanedTable {
     /** Returns the header line without result columns or escapes. */
     String plainHeader() {
         TableRow.Header target = Objects.requireNonNull(header);
-        return target.byteOrderMark() + join(target.names()) + target.lineEnd();
+        return target.byteOrderMark() + (numbered ? "" : join(target.names()) + target.lineEnd());
     }
 
     /** Formats rows with their original values only. */
@@ -284,7 +292,7 @@ final class CleanedTable {
     /** Returns where a row's text goes: to the column of its own name if the row also has this table's text column. */
     private int textColumn(TableRow row) {
         TableRow.Header target = Objects.requireNonNull(header);
-        if (row.header().names().equals(target.names())) {
+        if (row.header().selectors().equals(target.names())) {
             return row.header().text();
         }
         List<String> own = row.header().keys();
@@ -295,7 +303,7 @@ final class CleanedTable {
     /** Returns a row's values in the order of this table's columns. */
     private List<String> cells(TableRow row, String where) {
         TableRow.Header target = Objects.requireNonNull(header);
-        if (row.header().names().equals(target.names())) {
+        if (row.header().selectors().equals(target.names())) {
             return new ArrayList<>(row.cells());
         }
         Map<String, String> values = new LinkedHashMap<>();

@@ -1,0 +1,110 @@
+package org.parasift.train.io;
+
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+
+/**
+ * Decides whether a table whose text column is given as a number has a header. It has none, unless a row uses that number
+ * as a name, as pandas does. A first row that merely holds the number, as a label or an id, is told apart by the rows below it.
+ *
+ * <pre>
+ * 0,1            header: consecutive numbers          2,Talks resume      data: numbers below the 2
+ * id,1           header: texts below the 1            1,Troops leave
+ * </pre>
+ */
+final class ColumnNumbers {
+    /** A value with this many words is a text, not a column name. */
+    private static final int MIN_WORDS = 3;
+
+    private ColumnNumbers() {}
+
+    /** Returns the index of the header among the first non-blank rows of a table, or empty if all are data. */
+    static OptionalInt header(FieldNames fields, List<List<String>> rows) {
+        long widest = 0;
+        for (int i = 0; i < rows.size(); i++) {
+            long filled = rows.get(i).stream().filter(cell -> !cell.isBlank()).count();
+            if (filled > widest) {
+                List<String> cells = rows.get(i).stream().map(String::strip).toList();
+                if (isConsecutive(cells, rows) || namesText(fields, cells, rows.subList(i + 1, rows.size()))) {
+                    return OptionalInt.of(i);
+                }
+                widest = filled;
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    /** Returns whether a row counts from 0 or 1, after the blank name of an index. One number may be the label of a blank text. */
+    private static boolean isConsecutive(List<String> cells, List<List<String>> rows) {
+        List<String> named = cells.subList(cells.get(0).isEmpty() ? 1 : 0, cells.size());
+        int first = FieldNames.number(named.get(0));
+        return (first == 0 || first == 1)
+                && (named.size() > 1 || rows.stream().allMatch(row -> row.size() == 1))
+                && IntStream.range(0, named.size()).allMatch(i -> FieldNames.number(named.get(i)) == first + i);
+    }
+
+    private static boolean namesText(FieldNames fields, List<String> cells, List<List<String>> below) {
+        String number = fields.name(fields.leading());
+        int named = cells.indexOf(number);
+        int position = FieldNames.number(number) - 1;
+        boolean exists = position >= 0 && position < cells.size();
+        if (named < 0 || (exists && isText(cells.get(position)))) {
+            return false;
+        }
+        // A text such as "2" in the second column is data, unless the row names the other columns too.
+        if (named == position && !fields.needed().stream().map(fields::name).allMatch(cells::contains)) {
+            return false;
+        }
+        List<String> values = below.stream()
+                .filter(row -> named < row.size() && !row.get(named).isBlank())
+                .map(row -> row.get(named).strip())
+                .toList();
+        long numbers = values.stream()
+                .filter(value -> value.matches("[-+]?[0-9.,]+"))
+                .count();
+        return values.isEmpty() ? !exists : 2 * numbers < values.size();
+    }
+
+    private static boolean isText(String cell) {
+        return FieldNames.number(cell) < 0
+                && (!FieldNames.mayBeName(cell) || cell.split("\\s+", MIN_WORDS).length == MIN_WORDS);
+    }
+
+    /** Returns whether a first row that is read as data has a common name above the text or the label. */
+    static boolean resemblesHeader(FieldNames fields, List<String> cells) {
+        return fields.needed().stream().anyMatch(field -> {
+            int column = FieldNames.number(fields.name(field)) - 1;
+            String cell = column >= 0 && column < cells.size() ? Field.plain(cells.get(column)) : "";
+            return cell.equals(field.usual()) || (field == Field.TEXT && TextField.isName(cell));
+        });
+    }
+
+    /** Adds the options for a table without a header to an error, if its first row has no name that was requested. */
+    static String withAdvice(MalformedDataException error, FieldNames fields, List<List<String>> rows) {
+        String message = String.valueOf(error.getMessage());
+        if (!fields.isWanted(Field.TEXT) || fields.isNamed(Field.TEXT) || !fields.textNeeded() || rows.isEmpty()) {
+            return message;
+        }
+        List<String> first = rows.get(0);
+        if (first.stream().map(Field::plain).anyMatch(name -> isKnown(fields, name))) {
+            return message;
+        }
+        int text = 0;
+        for (int i = 1; i < first.size(); i++) {
+            text = length(rows, i) > length(rows, text) ? i : text;
+        }
+        String label = fields.isWanted(Field.LABEL) ? " --label-column " + (first.size() == 2 ? 2 - text : "N") : "";
+        return message + "; for a table without a header, give column numbers: --text-column " + (text + 1) + label;
+    }
+
+    private static boolean isKnown(FieldNames fields, String name) {
+        return TextField.isName(name) || fields.names().keySet().stream().anyMatch(field -> name.equals(field.usual()));
+    }
+
+    private static long length(List<List<String>> rows, int column) {
+        return rows.stream()
+                .mapToLong(row -> column < row.size() ? row.get(column).length() : 0)
+                .sum();
+    }
+}
