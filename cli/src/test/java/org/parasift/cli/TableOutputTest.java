@@ -32,6 +32,7 @@ class TableOutputTest {
         Export//"id","text"/"1","Talks ""go"" on"      => id,text/1,"Talks ""go"" on"/
         text/Advert/Talks/                             => text/""/Talks/
         id,text/                                       => id,text/
+        html,markdown/,"Talks/Advert"/Advert,Advert/   => html,markdown/,"Talks/"/,Advert/
         id,text/1,Talks,extra/2,Advert/                => id,text/1,Talks,extra/2,/
         article,paragraph,text/a,0,Talks/b,0,Talks/a,1,Advert/a,2,/ => article,paragraph,text/a,0,Talks/b,0,Talks/a,1,/a,2,/
         """)

@@ -135,8 +135,8 @@ class ColumnNumbersTest {
                 List<String> cells = new ArrayList<>(
                         random.ints(width, 0, 5).mapToObj(Integer::toString).toList());
                 StringBuilder prose = new StringBuilder("The");
-                random.ints(random.nextInt(12), 0, words.size()).forEach(i -> prose.append(' ')
-                        .append(words.get(i)));
+                random.ints(random.nextInt(12), 0, words.size())
+                        .forEach(i -> prose.append(' ').append(words.get(i)));
                 cells.set(text, prose + ".");
                 format.printRecord(table, cells.toArray());
                 expected.add(cells.get(label) + ":" + cells.get(text));

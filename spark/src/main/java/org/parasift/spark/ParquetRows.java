@@ -25,6 +25,7 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.NestedText;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
@@ -56,7 +57,7 @@ final class ParquetRows implements Serializable {
      *
      * @param columns the columns with their output types
      * @param types the same columns with their types in the files
-     * @throws org.parasift.train.io.MalformedDataException if there is no text column
+     * @throws MalformedDataException if there is no text column
      */
     ParquetRows(StructType columns, StructType types, ReadOptions options) {
         this.options = options;

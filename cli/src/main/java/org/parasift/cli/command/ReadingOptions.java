@@ -26,13 +26,15 @@ public class ReadingOptions implements Serializable {
     @Option(
             names = {"--text-column", "--text-field"},
             paramLabel = "NAME",
-            description = "Column or field containing the text (default: text).")
+            description = "Column or field containing the text (default: text). For a table without a header, give"
+                    + " this and the other columns as numbers, from 1.")
     public String text = "text";
 
     @Option(
             names = {"--label-column", "--label-field"},
             paramLabel = "NAME",
-            description = "Column or field containing the label of labelled data (default: label).")
+            description =
+                    "Column or field containing the label of labelled data (default: label). A number selects a column by position.")
     public String label = "label";
 
     @Option(

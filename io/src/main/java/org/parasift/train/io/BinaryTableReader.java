@@ -117,7 +117,8 @@ final class BinaryTableReader extends DataReader {
                 Table found = header < 0
                         ? new Table(sheet, suffix, Collections.nCopies(width, ""), false, cells.get(0))
                         : new Table(sheet, suffix, cells.get(header), header > 0, List.of());
-                found.lastRow = header < 0 ? head.get(0).number() - 1 : head.get(header).number();
+                found.lastRow =
+                        header < 0 ? head.get(0).number() - 1 : head.get(header).number();
                 for (int i = head.size() - 1; i > header; i--) {
                     ahead.push(head.get(i));
                 }
@@ -226,7 +227,8 @@ final class BinaryTableReader extends DataReader {
             }
             int text = columns.text(cells::get);
             TableRow all = new TableRow(header.withText(text), cells.subList(0, width), literals.subList(0, width), "");
-            boolean binary = text < row.values().size() && row.values().get(text).isBinary();
+            boolean binary =
+                    text < row.values().size() && row.values().get(text).isBinary();
             String wrong = all.size() > options.largest()
                     ? tooLarge
                     : binary ? "bytes that are not text (expected UTF-8)" : columns.error(text, cells::get);

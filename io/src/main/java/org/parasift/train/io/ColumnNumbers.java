@@ -60,9 +60,8 @@ final class ColumnNumbers {
                 .filter(row -> named < row.size() && !row.get(named).isBlank())
                 .map(row -> row.get(named).strip())
                 .toList();
-        long numbers = values.stream()
-                .filter(value -> value.matches("[-+]?[0-9.,]+"))
-                .count();
+        long numbers =
+                values.stream().filter(value -> value.matches("[-+]?[0-9.,]+")).count();
         return values.isEmpty() ? !exists : 2 * numbers < values.size();
     }
 

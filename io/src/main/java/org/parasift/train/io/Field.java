@@ -92,8 +92,9 @@ public enum Field {
 
     /** Describes two columns that match this field equally well. */
     MalformedDataException ambiguous(String one, String other) {
-        String found =
-                one.equals(other) ? "column " + quote(one) + " twice" : "columns " + quote(one) + " and " + quote(other);
+        String found = one.equals(other)
+                ? "column " + quote(one) + " twice"
+                : "columns " + quote(one) + " and " + quote(other);
         return new MalformedDataException(0, found, "one; see " + option);
     }
 }

@@ -27,7 +27,6 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     /** A longer string is a value, not a column name. */
     private static final int MAX_NAME_LENGTH = 60;
 
-
     /** Copies the names. */
     public FieldNames {
         names = Collections.unmodifiableMap(new EnumMap<>(names));
@@ -252,8 +251,8 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
                 throw new MalformedDataException(
                         0,
                         "no header with a column " + quote(name(field)),
-                        "a number for " + field.option() + " too, because " + leading().option() + " " + name(leading())
-                                + " reads the first row as data");
+                        "a number for " + field.option() + " too, because "
+                                + leading().option() + " " + name(leading()) + " reads the first row as data");
             }
             if (number < 1 || number > width) {
                 throw new MalformedDataException(

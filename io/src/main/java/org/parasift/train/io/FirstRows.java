@@ -75,7 +75,8 @@ record FirstRows(char separator, List<Row> rows) {
             if (!cells.stream().allMatch(String::isBlank)) {
                 List<Boolean> quoted =
                         IntStream.range(0, row.count()).mapToObj(row::isQuoted).toList();
-                rows.add(new Row(at - window.start(), line, cells, quoted, row.next() - row.end() == 2 ? "\r\n" : "\n"));
+                rows.add(
+                        new Row(at - window.start(), line, cells, quoted, row.next() - row.end() == 2 ? "\r\n" : "\n"));
             }
             line += TextDecoder.lines(window.bytes(), at, row.next());
             at = row.next();
@@ -118,7 +119,8 @@ record FirstRows(char separator, List<Row> rows) {
         return IntStream.range(0, row.cells.size()).anyMatch(i -> {
             String cell = row.cells.get(i);
             boolean open = cell.chars().filter(c -> c == '"').count() % 2 == 1;
-            return !row.quoted.get(i) && (open || cell.indexOf('\t') >= 0 || (separator != '\t' && cell.startsWith(" ")));
+            return !row.quoted.get(i)
+                    && (open || cell.indexOf('\t') >= 0 || (separator != '\t' && cell.startsWith(" ")));
         });
     }
 
@@ -143,7 +145,8 @@ record FirstRows(char separator, List<Row> rows) {
                 .filter(row -> column >= 0 && column < row.cells.size())
                 .toList();
         return complete.stream().allMatch(row -> row.quoted.get(column))
-                && complete.stream().anyMatch(row -> row.cells.get(column).lines().count() < 2);
+                && complete.stream()
+                        .anyMatch(row -> row.cells.get(column).lines().count() < 2);
     }
 
     List<List<String>> cells() {

@@ -120,8 +120,9 @@ public final class JsonReader extends DataReader {
             }
             throw e;
         }
-        boolean wrapper =
-                found.text() == null ? found.wrong().equals(fields.noText()) || (found.isErrorResponse() && isIncidental(line, "")) : isIncidental(line, found.text());
+        boolean wrapper = found.text() == null
+                ? found.wrong().equals(fields.noText()) || (found.isErrorResponse() && isIncidental(line, ""))
+                : isIncidental(line, found.text());
         return wrapper && unwrap(line, found.text() == null) ? null : record(line, found, text);
     }
 
@@ -136,7 +137,8 @@ public final class JsonReader extends DataReader {
         boolean brief = text.length() < JsonNesting.ARTICLE_CHARS;
         boolean status = brief && FieldNames.plain(String.join("", path)).matches("message|(status|query|search).*");
         // What lies beside a page describes it, so only the articles outside its object count.
-        int own = (int) path.stream().takeWhile(name -> !TextField.isFormat(name)).count();
+        int own =
+                (int) path.stream().takeWhile(name -> !TextField.isFormat(name)).count();
         List<String> around = own < path.size() ? path.subList(0, own) : path;
         return (nested || status)
                 && !around.isEmpty()

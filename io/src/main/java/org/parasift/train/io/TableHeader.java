@@ -23,7 +23,12 @@ import org.parasift.train.io.RowSplitter.Quotes;
  * @param firstRow the first row of a table without a header
  */
 record TableHeader(
-        char separator, List<String> names, RowSplitter row, long line, boolean title, Optional<FirstRows.Row> firstRow) {
+        char separator,
+        List<String> names,
+        RowSplitter row,
+        long line,
+        boolean title,
+        Optional<FirstRows.Row> firstRow) {
     private static final String SEPARATORS = ",;\t|";
 
     private static final int HEAD = 1 << 16;
@@ -73,7 +78,8 @@ record TableHeader(
         if (header.isPresent()) {
             FirstRows.Row named = sample.rows().get(header.getAsInt());
             int start = window.start() + named.start();
-            return new Candidate(sample.separator(), start, named.line(), named.cells(), 0, header.getAsInt() == 0, true)
+            return new Candidate(
+                            sample.separator(), start, named.line(), named.cells(), 0, header.getAsInt() == 0, true)
                     .header(window, fields);
         }
         RowSplitter row = new RowSplitter(sample.separator());
@@ -99,7 +105,9 @@ record TableHeader(
             return 0;
         }
         int end = window.start() + firstLine(window);
-        return end - window.start() + (window.raw(end, Math.min(end + 2, window.end())).equals("\r\n") ? 2 : 1);
+        return end
+                - window.start()
+                + (window.raw(end, Math.min(end + 2, window.end())).equals("\r\n") ? 2 : 1);
     }
 
     /** Returns the length of the first line, as far as it has arrived. */

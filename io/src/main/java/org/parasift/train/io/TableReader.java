@@ -79,7 +79,9 @@ public final class TableReader extends DataReader {
                 header.names(),
                 columns.text(),
                 header.separator() == 0 ? ',' : separator.charAt(0),
-                header.firstRow().map(FirstRows.Row::lineEnd).orElse(skipped.toString().endsWith("\r\n") ? "\r\n" : "\n"),
+                header.firstRow()
+                        .map(FirstRows.Row::lineEnd)
+                        .orElse(skipped.toString().endsWith("\r\n") ? "\r\n" : "\n"),
                 window.input().byteOrderMark() ? "\uFEFF" : "");
     }
 

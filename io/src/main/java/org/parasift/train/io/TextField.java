@@ -99,7 +99,9 @@ final class TextField {
             String written = telling(path);
             String name = Field.plain(written);
             if (isKnown(name) && !isPlace(path)) {
-                int rank = written.equals(Field.TEXT.usual()) ? -2 : Field.TEXT.others().indexOf(name);
+                int rank = written.equals(Field.TEXT.usual())
+                        ? -2
+                        : Field.TEXT.others().indexOf(name);
                 ranked.add(new Candidate(i, name, distance(path), Kind.KNOWN, path.size(), rank));
             } else if (FORMATS.contains(name)) {
                 ranked.add(new Candidate(i, name, distance(path), Kind.FORMAT, 0, FORMATS.indexOf(name)));
@@ -217,7 +219,7 @@ final class TextField {
                 .filter(i -> !isEmpty(values.apply(i)))
                 .anyMatch(i -> FAILURE.matcher(Field.plain(names.get(i)) + "=" + values.apply(i))
                         .matches());
-        String reason = ERROR + ", " + quote(text) + " (expected an article; --text-field "
+        String reason = ERROR + " (expected an article, not " + quote(text) + "; --text-field "
                 + quote(String.join(".", path)) + " reads it as one)";
         return failed ? Optional.of(reason) : Optional.empty();
     }

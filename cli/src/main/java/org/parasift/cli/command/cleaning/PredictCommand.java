@@ -155,7 +155,9 @@ public final class PredictCommand extends BaseCommand {
         }
         boolean guessedText = input.from().isEmpty() && text.origin().format() == Format.TEXT;
         if (guessedText && text.article().text().contains("\n")) {
-            notices.add("the whole file is one text; for one text per line, add --from lines", file);
+            notices.add(
+                    "the whole file is one text; for one text per line, add --from lines, and for a table without a header, --text-column with a number",
+                    file);
         }
     }
 
