@@ -84,7 +84,9 @@ public final class AdaptCommand extends BaseCommand {
     protected void run() throws IOException {
         Path to = Objects.requireNonNull(output);
         Model old = model.readNews(console);
-        List<RawArticle> crawl = UnlabelledArticles.read(console, unlabelled);
+        List<RawArticle> crawl = labels == null
+                ? UnlabelledArticles.read(console, unlabelled, columns.readOptions())
+                : UnlabelledArticles.read(console, unlabelled, columns);
         List<Article> articles = crawl.stream().map(RawArticle::article).toList();
         if (articles.size() < MIN_ARTICLES) {
             String found = Figures.count(articles.size(), "article");

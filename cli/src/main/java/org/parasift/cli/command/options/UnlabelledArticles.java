@@ -1,6 +1,9 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,11 +23,32 @@ public final class UnlabelledArticles {
      * record; the site defaults to the file's subfolder. Unreadable records are reported and skipped.
      */
     public static List<RawArticle> read(Console console, List<String> names) throws IOException {
+        return read(console, names, ReadOptions.DEFAULT);
+    }
+
+    /** Like {@link #read(Console, List)}, with the column names and other options of the user. */
+    public static List<RawArticle> read(Console console, List<String> names, ReadOptions options) throws IOException {
         List<RawArticle> articles = new ArrayList<>();
-        try (Documents documents = Documents.open(names, ReadOptions.DEFAULT.withJoined(true), console.in())) {
+        try (Documents documents = Documents.open(names, options.withJoined(true), console.in())) {
             read(console, documents, false, text -> articles.add(article(text, articles.size())));
         }
         return articles;
+    }
+
+    /**
+     * Reads the articles that accompany labelled data. The options describe that data, so they apply here only if the first
+     * record cannot be read without them.
+     */
+    public static List<RawArticle> read(Console console, List<String> names, DataOptions ofLabels) throws IOException {
+        boolean files = names.stream().allMatch(name -> Files.isRegularFile(Path.of(name)));
+        boolean own = files && !begins(names, ReadOptions.DEFAULT) && begins(names, ofLabels.readOptions());
+        return read(console, names, own ? ofLabels.readOptions() : ReadOptions.DEFAULT);
+    }
+
+    private static boolean begins(List<String> names, ReadOptions options) throws IOException {
+        try (Documents documents = Documents.open(names, options, InputStream.nullInputStream())) {
+            return documents.hasNext() && documents.next() instanceof Document.Text;
+        }
     }
 
     /** Reads all documents. An unreadable record is reported and skipped, or ends the run if {@code strict}. */
