@@ -21,6 +21,13 @@ public final class MultiLabelText {
 
     /** Describes a training run: data, folds, compared settings, scores and files. */
     public static String of(MultiLabelRun.Result result, MultiLabelCorpus corpus, boolean toFile) throws IOException {
+        return details(result, corpus, toFile)
+                + (toFile ? TrainingText.nextCommand("predict", result.files().get(0)) : "");
+    }
+
+    /** Describes a training run without the {@linkplain TrainingText#nextCommand next command}. */
+    public static String details(MultiLabelRun.Result result, MultiLabelCorpus corpus, boolean toFile)
+            throws IOException {
         StringBuilder text = new StringBuilder("data      " + corpus.texts().name() + ": "
                 + Figures.count(corpus.size(), "text") + ", "
                 + Figures.count(corpus.labels().size(), "label")
@@ -36,7 +43,6 @@ public final class MultiLabelText {
         text.append("wrote     " + (toFile ? model : "standard output") + " (" + Files.size(model) + " bytes)\n");
         if (toFile) {
             result.files().stream().skip(1).forEach(file -> text.append("          " + TrainingText.near(file) + "\n"));
-            text.append(TrainingText.nextCommand("predict", model));
         }
         return text.toString();
     }

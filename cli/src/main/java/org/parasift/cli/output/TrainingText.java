@@ -32,6 +32,13 @@ public final class TrainingText {
     public static String of(
             TrainRun.Result result, Optional<Choice> choice, Optional<Scores> unseenSites, Path from, boolean toFile)
             throws IOException {
+        return details(result, choice, unseenSites, from, toFile) + (toFile ? nextCommand(result) : "");
+    }
+
+    /** Describes a run from scratch without the {@linkplain #nextCommand next command}. */
+    public static String details(
+            TrainRun.Result result, Optional<Choice> choice, Optional<Scores> unseenSites, Path from, boolean toFile)
+            throws IOException {
         return data(result, from)
                 + choice.map(TrainingText::table).orElse("")
                 + ScoreTable.of(result.evaluation()) + "\n"
@@ -41,6 +48,11 @@ public final class TrainingText {
 
     /** Describes a run that compared a fine-tuned model with one from scratch. */
     public static String of(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
+        return details(run, from, toFile) + (toFile ? nextCommand(run.training()) : "");
+    }
+
+    /** Describes such a run without the {@linkplain #nextCommand next command}. */
+    public static String details(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
         TrainRun.Result result = run.training();
         String topic = result.model().manifest().get(FineTuner.TOPIC);
         return data(result, from)
@@ -113,7 +125,6 @@ public final class TrainingText {
         if (toFile) {
             text.append("          " + near(result.manifestFile()) + "\n");
             text.append("          " + near(result.metricsFile()) + "\n");
-            text.append(nextCommand(result));
         }
         return text.toString();
     }
@@ -128,13 +139,25 @@ public final class TrainingText {
 
     /** Returns the line that suggests how to use the model of a run. */
     public static String nextCommand(TrainRun.Result result) {
-        return nextCommand(commandFor(result), result.modelFile());
+        return nextCommand(result, List.of());
+    }
+
+    /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
+    public static String nextCommand(TrainRun.Result result, List<String> options) {
+        return nextCommand(commandFor(result), result.modelFile(), options);
     }
 
     /** Returns the line that suggests how to use a model. */
     public static String nextCommand(String command, Path model) {
-        return "use it    parasift " + command + " FILE -m "
-                + ShellWords.line(List.of(near(model).toString())) + "\n";
+        return nextCommand(command, model, List.of());
+    }
+
+    /** Returns the line that suggests how to use a model, with the options for reading the input. */
+    public static String nextCommand(String command, Path model, List<String> options) {
+        List<String> words =
+                new ArrayList<>(List.of(command, "FILE", "-m", near(model).toString()));
+        words.addAll(options);
+        return "use it    parasift " + ShellWords.line(words) + "\n";
     }
 
     private static String size(Model model) {

@@ -1,7 +1,12 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +15,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.ReadingOptions;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusOptions;
@@ -17,6 +23,12 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.io.DataReader;
+import org.parasift.train.io.DataReaders;
+import org.parasift.train.io.Decompression;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.RecordOptions;
+import org.parasift.train.io.TableReader;
 import picocli.CommandLine.Option;
 
 /** Options shared by the commands that read labelled data. */
@@ -75,6 +87,54 @@ public final class DataOptions extends ReadingOptions {
                 : MultiLabelCorpus.read(data, options(data), separator);
         report(console, corpus.texts());
         return corpus;
+    }
+
+    /**
+     * Returns the options with which another command reads a file like the labelled data.
+     *
+     * @param inArticles whether that command joins paragraph rows
+     */
+    public List<String> forFilesLike(Path data, boolean inArticles) throws IOException {
+        List<String> words = new ArrayList<>();
+        if (OptionValues.isDash(data) || !Files.isDirectory(data)) {
+            Optional<Format> format = from().isPresent() ? from() : undetectedFormat(data);
+            format.ifPresent(known -> add(words, "--from", known.name().toLowerCase(Locale.ROOT), ""));
+            add(words, "--text-column", text, "text");
+            if (inArticles) {
+                add(words, "--article-column", article(), "article");
+                add(words, "--paragraph-column", paragraph(), "paragraph");
+            }
+        }
+        encoding().ifPresent(charset -> add(words, "--encoding", charset.name(), ""));
+        add(words, "--largest-record", "" + largestRecord, "" + ReadOptions.DEFAULT.largestRecord());
+        words.addAll(lenient() ? List.of("--lenient") : List.of());
+        return words;
+    }
+
+    private static void add(List<String> words, String option, String value, String usual) {
+        if (!value.equals(usual)) {
+            words.addAll(value.startsWith("-") ? List.of(option + "=" + value) : List.of(option, value));
+        }
+    }
+
+    /** Returns the format of labelled data that other commands could take for plain text because of its name. */
+    private Optional<Format> undetectedFormat(Path data) throws IOException {
+        String name = data.toString();
+        RecordOptions how = readOptions().ofRecords(name, false);
+        if (how.fields().isNumbered()
+                || !Files.isRegularFile(data)
+                || Format.of(name).filter(LABELLED::contains).isPresent()) {
+            return Optional.empty();
+        }
+        try (InputStream file = Files.newInputStream(data);
+                DataReader reader = DataReaders.open(
+                        Decompression.open(file, name, Decompression.USUAL_RATIO), how, Optional.empty())) {
+            return reader.header()
+                    .filter(header -> reader instanceof TableReader)
+                    .map(header -> header.separator() == '\t' ? Format.TSV : Format.CSV);
+        } catch (MalformedDataException noTable) {
+            return Optional.of(Format.LINES); // a fastText file
+        }
     }
 
     private CorpusOptions options(Path data) {

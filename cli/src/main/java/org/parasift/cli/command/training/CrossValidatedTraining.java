@@ -33,7 +33,7 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
         LearningCurve.Learner learner = run.selection().fineTuned()
                 ? new FineTuner(model, settings.seed())::fit
                 : learner(run.training(), settings);
-        String summary = TrainingText.of(run, settings.data(), toFile);
+        String summary = TrainingText.details(run, settings.data(), toFile);
         return new FinishedRun(run.training(), summary, learner, Optional.of(run.selection()));
     }
 
@@ -44,7 +44,8 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
         TrainRun.Settings best = settings.with(choice.map(Choice::best).orElse(candidates.get(0)));
         TrainRun.Result result = TrainRun.run(
                 corpus, best, choice, new AfterChoice(progress, choice.isPresent() ? candidates.size() : 0));
-        String summary = TrainingText.of(result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), toFile);
+        String summary =
+                TrainingText.details(result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), toFile);
         return new FinishedRun(result, summary, learner(result, best), Optional.empty());
     }
 

@@ -3,7 +3,6 @@ package org.parasift.cli.command.training;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.cli.output.Console;
-import org.parasift.cli.output.TrainingText;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
@@ -15,16 +14,16 @@ import org.parasift.train.report.Report;
 /**
  * A finished run of {@code train}.
  *
- * @param summary the text to print
+ * @param summary the text to print before the next command
  * @param learner repeats the fit on fewer rows, for the learning curve
  */
 record FinishedRun(
         TrainRun.Result result, String summary, LearningCurve.Learner learner, Optional<ModelSelection> selection) {
-    Headline headline(boolean toFile) {
+    Headline headline(String next) {
         String scores = selection.isPresent()
                 ? Headline.scores(selection.get())
                 : Headline.scores(result.evaluation().scores());
-        return new Headline(scores, result.warnings(), toFile ? TrainingText.nextCommand(result) : "");
+        return new Headline(scores, result.warnings(), next);
     }
 
     /** Computes the learning curve, unless the base model was trained on all articles. */

@@ -3,6 +3,7 @@ package org.parasift.cli.command.training;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
@@ -51,15 +52,29 @@ final class MultiLabelTraining {
     }
 
     /** Trains a model, writes it to a file or, as -, to standard output, and prints the summary. */
-    static void run(Console console, MultiLabelCorpus corpus, List<Choice.Candidate> candidates, long seed, Path output)
+    void run(
+            Console console,
+            MultiLabelCorpus corpus,
+            List<Choice.Candidate> candidates,
+            long seed,
+            Path output,
+            List<String> reading)
             throws IOException {
         if (!OptionValues.isDash(output)) {
-            describe(console, train(console, corpus, candidates, seed, output), corpus, true);
+            MultiLabelRun.Result result = train(console, corpus, candidates, seed, output);
+            List<String> options = new ArrayList<>(reading);
+            options.addAll(
+                    separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
+            describe(
+                    console,
+                    result,
+                    corpus,
+                    TrainingText.nextCommand("predict", result.files().get(0), options));
             return;
         }
         try (TemporaryModel file = TemporaryModel.create()) {
             MultiLabelRun.Result result = train(console, corpus, candidates, seed, file.path());
-            describe(console, result, corpus, false);
+            describe(console, result, corpus, "");
             console.out().write(Files.readAllBytes(file.path()));
             console.out().flush();
         }
@@ -77,11 +92,10 @@ final class MultiLabelTraining {
         }
     }
 
-    private static void describe(Console console, MultiLabelRun.Result result, MultiLabelCorpus corpus, boolean toFile)
+    private static void describe(Console console, MultiLabelRun.Result result, MultiLabelCorpus corpus, String next)
             throws IOException {
-        String next =
-                toFile ? TrainingText.nextCommand("predict", result.files().get(0)) : "";
+        boolean toFile = !next.isEmpty();
         new Headline(Headline.scores(result.chosen().scores()), result.warnings(), next)
-                .print(console, MultiLabelText.of(result, corpus, toFile), !toFile);
+                .print(console, MultiLabelText.details(result, corpus, toFile) + next, !toFile);
     }
 }

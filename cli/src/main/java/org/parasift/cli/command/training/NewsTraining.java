@@ -11,7 +11,6 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ScoreTable;
@@ -27,8 +26,7 @@ import org.parasift.train.news.RawArticle;
 /** Implements the modes of {@code train} that follow the recipe of the built-in model. */
 record NewsTraining(Console console, Path output) {
     /** Implements {@code --preset news}: trains the first stage of the built-in model on a user's articles. */
-    void preset(Corpus corpus, List<String> unlabelled, long seed) throws IOException {
-        List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled);
+    void preset(Corpus corpus, List<RawArticle> raw, long seed, List<String> reading) throws IOException {
         NewsPreset.Result result = NewsPreset.run(corpus, raw, seed, console::say);
         StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "
                 + Figures.count(corpus.articles().size(), "article") + ", "
@@ -44,7 +42,7 @@ record NewsTraining(Console console, Path output) {
         warnings.forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append(ModelOption.writeAndDescribe(console, result.model(), output));
         NewsPreset.Part strictest = result.parts().get(result.parts().size() - 1);
-        describe(Headline.scores(strictest.evaluation().scores()) + " by " + strictest.name(), warnings, text);
+        describe(Headline.scores(strictest.evaluation().scores()) + " by " + strictest.name(), warnings, text, reading);
     }
 
     /** Implements {@code --shipped}: rebuilds the built-in model and compares the result with the one in this build. */
@@ -59,12 +57,13 @@ record NewsTraining(Console console, Path output) {
                     .causedBy(e);
         }
         String wrote = ModelOption.writeAndDescribe(console, model, output);
-        describe("rebuilt the built-in model", List.of(), wrote + "built in  " + comparison(model) + "\n");
+        describe("rebuilt the built-in model", List.of(), wrote + "built in  " + comparison(model) + "\n", List.of());
     }
 
-    private void describe(String result, List<String> warnings, CharSequence details) throws IOException {
+    private void describe(String result, List<String> warnings, CharSequence details, List<String> reading)
+            throws IOException {
         boolean toFile = !OptionValues.isDash(output);
-        new Headline(result, warnings, toFile ? TrainingText.nextCommand("clean", output) : "")
+        new Headline(result, warnings, toFile ? TrainingText.nextCommand("clean", output, reading) : "")
                 .print(console, details, !toFile);
     }
 

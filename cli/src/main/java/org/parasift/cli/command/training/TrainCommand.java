@@ -13,6 +13,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.train.CalibrationMethod;
@@ -26,6 +27,7 @@ import org.parasift.train.fit.BinaryRelevance;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.news.RawArticle;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.LearningCurve;
 import picocli.CommandLine.Command;
@@ -229,7 +231,9 @@ public final class TrainCommand extends BaseCommand {
             Settings settings = settingsFile.read(given(List.of("--seed")).isPresent() ? seed : null);
             training.shipped(shipped, settings, Optional.ofNullable(cache));
         } else {
-            training.preset(columns.read(console, data), unlabelled, seed);
+            Corpus corpus = columns.read(console, data);
+            List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled, columns);
+            training.preset(corpus, raw, seed, columns.forFilesLike(Objects.requireNonNull(data), true));
         }
     }
 
@@ -241,12 +245,13 @@ public final class TrainCommand extends BaseCommand {
                 candidates.all().stream().allMatch(candidate -> BinaryRelevance.supports(candidate.trainer())),
                 "--multi-label requires a linear trainer");
         MultiLabelCorpus corpus = columns.readMultiLabel(console, Objects.requireNonNull(data), multiLabel.separator());
-        MultiLabelTraining.run(
+        multiLabel.run(
                 console,
                 corpus,
                 candidates.all(corpus, vectors.read(console, corpus.texts().articles())),
                 seed,
-                output("parasift.psm"));
+                output("parasift.psm"),
+                columns.forFilesLike(Objects.requireNonNull(data), false));
     }
 
     private void trainTribuo(Path from, Path to) throws IOException {
@@ -305,7 +310,10 @@ public final class TrainCommand extends BaseCommand {
                     ? training.fineTune(console, base)
                     : training.fromScratch(candidates, vectors.read(console, corpus.articles()));
         }
-        run.headline(toFile).print(console, run.summary(), !toFile || report.instead());
+        List<String> reading =
+                columns.forFilesLike(settings.data(), !run.result().corpus().plain());
+        String next = toFile ? TrainingText.nextCommand(run.result(), reading) : "";
+        run.headline(next).print(console, run.summary() + next, !toFile || report.instead());
         if (report.isWanted()) {
             Optional<LearningCurve> curve = noLearningCurve ? Optional.empty() : run.learningCurve(console, settings);
             report.write(console, run.report(findings, curve, ReportOption.command(spec)));
