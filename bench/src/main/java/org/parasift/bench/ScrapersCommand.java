@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.internal.scrapers.ScraperBenchmark;
-import org.parasift.bench.internal.scrapers.ScraperCorpus;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.classify.Model;
@@ -15,6 +14,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.news.BuiltInTraining;
+import org.parasift.train.news.internal.measures.ScraperCorpus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -1,19 +1,19 @@
 package org.parasift.bench.quality;
 
+import static org.parasift.train.news.internal.measures.SplicedArticle.pick;
+import static org.parasift.train.news.internal.measures.SplicedArticle.random;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.parasift.text.Article;
-import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.news.NewsData;
 import org.parasift.train.news.SplicingArticle;
 import org.parasift.train.news.SplicingPool;
+import org.parasift.train.news.internal.measures.SplicedArticle;
 
 /**
  * Makes test articles with known foreign parts, other than those that models are trained with: other donors, places and
@@ -98,7 +98,7 @@ enum TestSplices {
         List<Example> rows = new ArrayList<>();
         for (SplicingArticle host : pool.hosts()) {
             SplittableRandom random = random(host.id(), seed);
-            Draft draft = new Draft(host);
+            SplicedArticle draft = new SplicedArticle(host.paragraphs());
             proseAnywhere(draft, host, pool.others(), 12, 1 + random.nextInt(3), UNRELATED, random);
             proseAnywhere(draft, host, pool.alike(), 15, 1, GEOPOLITICAL, random);
             List<String> tail = new ArrayList<>();
@@ -107,7 +107,7 @@ enum TestSplices {
             }
             draft.insert(draft.size(), TAIL, tail);
             if (lacksTitle(host)) {
-                draft.insert(0, TITLE, List.of(host.title()));
+                draft.insertStory(0, TITLE, List.of(host.title()));
                 int at = pick(List.of(1, 2, draft.size()), random);
                 draft.insert(Math.min(at, draft.size()), REPEATED, List.of(host.title()));
             }
@@ -117,7 +117,7 @@ enum TestSplices {
     }
 
     private static void proseAnywhere(
-            Draft draft,
+            SplicedArticle draft,
             SplicingArticle host,
             List<SplicingArticle> from,
             int words,
@@ -145,7 +145,7 @@ enum TestSplices {
         for (SplicingArticle host : pool.hosts()) {
             for (String kind : KINDS) {
                 SplittableRandom random = random(host.id() + " " + kind, seed);
-                Draft draft = new Draft(host);
+                SplicedArticle draft = new SplicedArticle(host.paragraphs());
                 boolean inserted =
                         switch (kind) {
                             case UNRELATED -> proseInside(draft, host, kind, pool.others(), random);
@@ -164,7 +164,11 @@ enum TestSplices {
 
     /** Not before the second paragraph, and not behind the last. */
     private static boolean proseInside(
-            Draft draft, SplicingArticle host, String kind, List<SplicingArticle> from, SplittableRandom random) {
+            SplicedArticle draft,
+            SplicingArticle host,
+            String kind,
+            List<SplicingArticle> from,
+            SplittableRandom random) {
         List<SplicingArticle> donors = from.stream()
                 .filter(donor -> areUnrelated(donor, host) && donor.prose(12).size() >= 4)
                 .toList();
@@ -183,7 +187,8 @@ enum TestSplices {
         return true;
     }
 
-    private static boolean tail(Draft draft, SplicingArticle host, SplicingPool pool, SplittableRandom random) {
+    private static boolean tail(
+            SplicedArticle draft, SplicingArticle host, SplicingPool pool, SplittableRandom random) {
         List<SplicingArticle> others = pool.alike().stream()
                 .filter(story -> areUnrelated(story, host) && !story.title().isEmpty())
                 .toList();
@@ -202,26 +207,16 @@ enum TestSplices {
         return true;
     }
 
-    private static boolean repeat(Draft draft, SplicingArticle host, SplittableRandom random) {
+    private static boolean repeat(SplicedArticle draft, SplicingArticle host, SplittableRandom random) {
         if (!lacksTitle(host)) {
             return false;
         }
-        draft.insert(0, TITLE, List.of(host.title()));
+        draft.insertStory(0, TITLE, List.of(host.title()));
         String again = pick(
                 List.of(host.title(), host.title().toUpperCase(Locale.ROOT), host.title() + " | " + host.site()),
                 random);
         draft.insert(1 + random.nextInt(draft.size()), REPEATED, List.of(again));
         return true;
-    }
-
-    /** A random source of an article's own, so that one more host changes no other's places. */
-    private static SplittableRandom random(String article, long seed) {
-        return new SplittableRandom(seed ^ Tokenizer.hash(article));
-    }
-
-    /** One of several; they are not empty. */
-    private static <T> T pick(List<T> from, SplittableRandom random) {
-        return from.get(random.nextInt(from.size()));
     }
 
     /** Whether two articles may be taken for different stories. */
@@ -233,36 +228,5 @@ enum TestSplices {
     private static boolean lacksTitle(SplicingArticle article) {
         String title = article.title();
         return !title.isEmpty() && article.paragraphs().stream().noneMatch(title::equalsIgnoreCase);
-    }
-
-    /** An article that is being put together. */
-    private static final class Draft {
-        private record Part(String text, String kind) {}
-
-        private final List<Part> parts = new ArrayList<>();
-
-        Draft(SplicingArticle host) {
-            host.paragraphs().forEach(text -> parts.add(new Part(text, "")));
-        }
-
-        int size() {
-            return parts.size();
-        }
-
-        void insert(int at, String kind, List<String> texts) {
-            parts.addAll(at, texts.stream().map(text -> new Part(text, kind)).toList());
-        }
-
-        List<Example> rows(String id, String site) {
-            Article article = Article.of(id, parts.stream().map(Part::text).toList());
-            List<Example> rows = new ArrayList<>();
-            for (int p = 0; p < parts.size(); p++) {
-                String kind = parts.get(p).kind();
-                String label = kind.isEmpty() || kind.equals(TITLE) ? NewsData.ON_TOPIC : NewsData.SPAM;
-                Sure sure = kind.isEmpty() ? Sure.NO : Sure.YES;
-                rows.add(new Example(article, p, label, kind, sure, site, 0));
-            }
-            return rows;
-        }
     }
 }

@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.parasift.bench.internal.scrapers.ScraperCorpus.Page;
-import org.parasift.bench.internal.scrapers.StoryCounter.Counts;
 import org.parasift.bench.internal.scrapers.TextScore.Relevance;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
@@ -22,6 +20,11 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Baselines;
+import org.parasift.train.news.internal.measures.Retention;
+import org.parasift.train.news.internal.measures.ScraperCorpus;
+import org.parasift.train.news.internal.measures.ScraperCorpus.Page;
+import org.parasift.train.news.internal.measures.StoryCounter;
+import org.parasift.train.news.internal.measures.StoryCounter.Counts;
 
 /** Cleans each scraper's text of each page with Parasift and with C4's line filter, and scores the results. */
 public final class ScraperBenchmark {
@@ -40,12 +43,12 @@ public final class ScraperBenchmark {
      * @throws BenchException if no text contains enough of its story
      */
     public ScoreReport report(ScraperCorpus corpus) {
-        Map<String, ArticleCleaner> cleaners = cleanersBySite(corpus.pages);
-        List<TextScore> scores = corpus.pages.parallelStream()
+        Map<String, ArticleCleaner> cleaners = cleanersBySite(corpus.pages());
+        List<TextScore> scores = corpus.pages().parallelStream()
                 .flatMap(page -> score(page, Objects.requireNonNull(cleaners.get(page.site()))).stream())
                 .toList();
         if (scores.isEmpty()) {
-            throw new BenchException("no text to score (expected one with at least " + TextScore.LEAST_STORY
+            throw new BenchException("no text to score (expected one with at least " + Retention.LEAST_STORY
                     + " word 4-grams of its page's body)");
         }
         return ScraperReport.of(corpus, scores);
@@ -74,16 +77,17 @@ public final class ScraperBenchmark {
         List<TextScore> scores = new ArrayList<>();
         page.texts().forEach((scraper, text) -> {
             Counts before = counter.count(text);
-            if (before.story() >= TextScore.LEAST_STORY) {
+            if (before.story() >= Retention.LEAST_STORY) {
                 // Parasift gets the text as the clean command reads it from a JSON field.
                 String field = HtmlText.ofValue(text);
                 Counts cleaned = counter.count(anyTopic.clean(field).text());
                 Relevance relevance = !relevant
                         ? Relevance.NONE
                         : cleaner.clean(field).isDroppedAsOffTopic() ? Relevance.DROPPED : Relevance.KEPT;
-                scores.add(new TextScore(page, scraper, ScraperReport.OURS, before, cleaned, relevance));
+                scores.add(new TextScore(page, scraper, ScraperReport.OURS, new Retention(before, cleaned), relevance));
                 Counts filtered = counter.count(filterLines(text));
-                scores.add(new TextScore(page, scraper, BASELINE.title(), before, filtered, Relevance.NONE));
+                scores.add(new TextScore(
+                        page, scraper, BASELINE.title(), new Retention(before, filtered), Relevance.NONE));
             }
         });
         return scores;

@@ -18,6 +18,8 @@ import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.news.internal.measures.Retention;
+import org.parasift.train.news.internal.measures.ScraperCorpus;
 
 /** Lays out the scores by language group and by scraper, and lists the worst texts. It quotes no text. */
 final class ScraperReport {
@@ -36,7 +38,8 @@ final class ScraperReport {
     /** Returns the report for the scores of all methods, of which there must be at least one. */
     static ScoreReport of(ScraperCorpus corpus, List<TextScore> scores) {
         List<TextScore> ours = select(scores, score -> score.method().equals(OURS));
-        int texts = corpus.pages.stream().mapToInt(page -> page.texts().size()).sum();
+        int texts =
+                corpus.pages().stream().mapToInt(page -> page.texts().size()).sum();
         String input = String.format(
                 Locale.ROOT,
                 "%,d texts of %,d pages from %,d sites; skipped %,d texts with under %d word 4-grams of the story",
@@ -44,19 +47,19 @@ final class ScraperReport {
                 groups(ours, score -> score.page().id()).size(),
                 groups(ours, score -> score.page().site()).size(),
                 texts - ours.size(),
-                TextScore.LEAST_STORY);
+                Retention.LEAST_STORY);
         List<Table> tables = List.of(byLanguage(scores), byScraper(scores), worst(ours), dropped(ours));
-        String removed = mean(ours, TextScore::boilerplateRemoved)
+        String removed = mean(ours, score -> score.retention().boilerplateRemoved())
                 .map(mean -> String.format(Locale.ROOT, " and removes %.0f%% of the boilerplate", 100 * mean.value()))
                 .orElse("");
-        return new ScoreReport("scrapers", "Output of real scrapers", tables, corpus.hashes, input)
+        return new ScoreReport("scrapers", "Output of real scrapers", tables, corpus.hashes(), input)
                 .withFinding(
                         "Parasift keeps %.1f%% of the story%s. Of %,d texts, it damages %,d and ruins %,d.",
                         100 * storyKept(ours).value(),
                         removed,
                         ours.size(),
-                        count(ours, TextScore::isDamaged),
-                        count(ours, TextScore::isRuined));
+                        count(ours, score -> score.retention().isDamaged()),
+                        count(ours, score -> score.retention().isRuined()));
     }
 
     private static Table byLanguage(List<TextScore> scores) {
@@ -67,7 +70,7 @@ final class ScraperReport {
         String text = "The story is the distinct word 4-grams of a scraper's text that are in the page's ground truth."
                 + " Boilerplate is the other words, except the headline, standfirst and captions. Link targets and"
                 + " images are not text. Percentages are means over texts, with 95% intervals by site; the boilerplate"
-                + " removed counts only texts with at least " + TextScore.LEAST_BOILERPLATE + " words of it. A text is"
+                + " removed counts only texts with at least " + Retention.LEAST_BOILERPLATE + " words of it. A text is"
                 + " damaged if `clean --any-topic` loses over a tenth of its story, and ruined if over half. It is"
                 + " relevant if the topic filter calls the page's ground truth on-topic, and dropped if `clean` removes"
                 + " it as off-topic.";
@@ -83,15 +86,15 @@ final class ScraperReport {
 
     private static Table worst(List<TextScore> ours) {
         List<List<Object>> rows = ours.stream()
-                .filter(TextScore::isDamaged)
-                .sorted(Comparator.comparingDouble(TextScore::storyKept))
+                .filter(score -> score.retention().isDamaged())
+                .sorted(Comparator.comparingDouble(score -> score.retention().storyKept()))
                 .limit(WORST)
                 .map(score -> List.<Object>of(
                         score.page().id(),
                         score.scraper(),
                         score.page().language(),
-                        score.before().story(),
-                        TableValue.formatted("%.1f", 100 * score.storyKept())))
+                        score.retention().before().story(),
+                        TableValue.formatted("%.1f", 100 * score.retention().storyKept())))
                 .toList();
         String text = "Up to " + WORST + " of the texts that Parasift damages, the worst first.";
         return new Table("Worst texts", text, "Page | Scraper | Language | Story 4-grams | " + KEPT, rows);
@@ -115,11 +118,11 @@ final class ScraperReport {
                         method,
                         own.size(),
                         TableValue.percent(storyKept(own)),
-                        mean(own, TextScore::boilerplateRemoved)
+                        mean(own, score -> score.retention().boilerplateRemoved())
                                 .map(TableValue::percent)
                                 .orElse(TableValue.of(NO_VALUE)),
-                        count(own, TextScore::isDamaged),
-                        count(own, TextScore::isRuined),
+                        count(own, score -> score.retention().isDamaged()),
+                        count(own, score -> score.retention().isRuined()),
                         droppedOfRelevant(own))));
         return rows;
     }
@@ -132,7 +135,8 @@ final class ScraperReport {
     }
 
     private static Estimate storyKept(List<TextScore> scores) {
-        return mean(scores, score -> OptionalDouble.of(score.storyKept())).orElseThrow();
+        return mean(scores, score -> OptionalDouble.of(score.retention().storyKept()))
+                .orElseThrow();
     }
 
     /** Returns the mean over the texts that have the metric, with an interval from resampling sites. */

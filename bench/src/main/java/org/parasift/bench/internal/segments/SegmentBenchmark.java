@@ -20,13 +20,12 @@ import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.Decision;
-import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.news.internal.measures.CharacterCounts;
 import org.parasift.train.news.internal.segments.LabelledLines;
 import org.parasift.train.news.internal.segments.Scrape;
 import org.parasift.train.news.internal.segments.Scraper;
@@ -49,17 +48,12 @@ public final class SegmentBenchmark {
     /** Creates the benchmark for cleaners by name, starting with the built-in one. Their topic filters are not used. */
     public SegmentBenchmark(Map<String, ArticleCleaner> cleaners) {
         models = List.copyOf(cleaners.keySet());
-        cleaners.forEach((name, cleaner) -> methods.put(name, scrape -> clean(scrape, cleaner.anyTopic())));
+        cleaners.forEach(
+                (name, cleaner) -> methods.put(name, scrape -> CharacterCounts.of(scrape, cleaner.anyTopic())));
         ArticleCleaner wholeLines =
                 cleaners.values().iterator().next().anyTopic().wholeLines();
         methods.put(SENTENCES, scrape -> cleanSentences(scrape, wholeLines));
-        methods.put(WHOLE_LINES, scrape -> clean(scrape, wholeLines));
-    }
-
-    private static CharacterCounts clean(Scrape scrape, ArticleCleaner cleaner) {
-        List<Verdict> segments = cleaner.clean(scrape.article()).segments();
-        List<Paragraph> ranges = segments.stream().map(Verdict::paragraph).toList();
-        return CharacterCounts.of(scrape, ranges, i -> segments.get(i).decision() == Decision.DROP);
+        methods.put(WHOLE_LINES, scrape -> CharacterCounts.of(scrape, wholeLines));
     }
 
     /** Splits the text with the JDK's sentence iterator, and cleans each sentence as a line. */

@@ -3,7 +3,6 @@ package org.parasift.bench.internal.templates;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,8 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
-import org.parasift.bench.internal.templates.SiteCorpora.Label;
-import org.parasift.bench.internal.templates.SiteCorpora.Site;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
@@ -21,11 +18,14 @@ import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.SiteTemplates;
-import org.parasift.classify.TemplateLearner;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.statistics.Bootstrap;
 import org.parasift.train.news.RecentArticles;
+import org.parasift.train.news.internal.measures.LabelledSite;
+import org.parasift.train.news.internal.measures.LabelledSite.Label;
+import org.parasift.train.news.internal.measures.RemovalCounts;
+import org.parasift.train.news.internal.measures.SiteArticle;
+import org.parasift.train.news.internal.measures.SiteRemovals;
 
 /** Measures cleaning with site templates, and at several drop thresholds. It reports totals only. */
 public final class TemplateBenchmark {
@@ -47,11 +47,11 @@ public final class TemplateBenchmark {
 
     /** Measures templates on the test and development sites, and the thresholds on the blind test set. */
     public ScoreReport run(SiteCorpora corpora, RecentArticles blind) throws IOException {
-        List<Site> englishSites = corpora.english();
-        List<Site> englishTest = corpora.englishTest();
-        List<Site> otherSites = corpora.otherLanguages();
-        List<Site> otherTest = corpora.otherLanguagesTest();
-        List<Site> trainingSites = corpora.recurringLines();
+        List<LabelledSite> englishSites = corpora.english();
+        List<LabelledSite> englishTest = corpora.englishTest();
+        List<LabelledSite> otherSites = corpora.otherLanguages();
+        List<LabelledSite> otherTest = corpora.otherLanguagesTest();
+        List<LabelledSite> trainingSites = corpora.recurringLines();
         Map<String, List<RemovalCounts>> english = bySite(englishSites);
         List<Table> tables = List.of(
                 table(
@@ -100,48 +100,20 @@ public final class TemplateBenchmark {
     }
 
     /** Returns each method's counts for each site. */
-    Map<String, List<RemovalCounts>> bySite(List<Site> sites) throws IOException {
+    Map<String, List<RemovalCounts>> bySite(List<LabelledSite> sites) throws IOException {
         List<SiteArticle> corpus =
                 sites.stream().flatMap(site -> site.articles().stream()).toList();
-        SiteTemplates templates = TemplateLearner.of(classifier)
-                .learn(sink -> corpus.forEach(one -> sink.add(one.site(), one.article())))
-                .templates();
         Deduplication duplicates = new Deduplication(corpus);
         Predicate<Label> deduplication = label -> duplicates.removes(label.line());
-        Predicate<Label> model = removals(ArticleCleaner.of(classifier));
+        SiteRemovals removals = new SiteRemovals(sites, classifier);
 
         Map<String, List<RemovalCounts>> results = new LinkedHashMap<>();
-        results.put(
-                TEMPLATES, count(sites, removals(ArticleCleaner.of(classifier).withTemplates(templates))));
-        results.put(MODEL, count(sites, model));
-        results.put(
-                "model and counting rule",
-                sites.stream()
-                        .map(site -> count(site, model.or(new CountingRule(site, classifier)::removes)))
-                        .toList());
-        results.put("model and deduplication", count(sites, model.or(deduplication)));
-        results.put("deduplication alone", count(sites, deduplication));
+        results.put(TEMPLATES, removals.withTemplates());
+        results.put(MODEL, removals.withRule(label -> false));
+        results.put("model and counting rule", removals.withCountingRule());
+        results.put("model and deduplication", removals.withRule(deduplication));
+        results.put("deduplication alone", removals.ofRule(deduplication));
         return results;
-    }
-
-    private static Predicate<Label> removals(ArticleCleaner cleaner) {
-        Map<SiteArticle, CleanedArticle> cleaned = new HashMap<>();
-        return label -> cleaned.computeIfAbsent(
-                        label.article(),
-                        one -> cleaner.forSite(one::site).withTitle(one.title()).clean(one.article()))
-                .isRemoved(label.paragraph());
-    }
-
-    private static List<RemovalCounts> count(List<Site> sites, Predicate<Label> removes) {
-        return sites.stream().map(site -> count(site, removes)).toList();
-    }
-
-    private static RemovalCounts count(Site site, Predicate<Label> removes) {
-        RemovalCounts counts = new RemovalCounts();
-        for (Label label : site.labels()) {
-            counts.add(label.spam(), removes.test(label), label.line().length());
-        }
-        return counts;
     }
 
     private static Table table(String title, String text, Map<String, List<RemovalCounts>> results) {
@@ -204,7 +176,7 @@ public final class TemplateBenchmark {
                 rows);
     }
 
-    private static String describe(List<Site> sites) {
+    private static String describe(List<LabelledSite> sites) {
         List<Label> labels =
                 sites.stream().flatMap(site -> site.labels().stream()).toList();
         return String.format(

@@ -10,14 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.bench.internal.scrapers.ScraperCorpus.Page;
-import org.parasift.bench.internal.scrapers.StoryCounter.Counts;
 import org.parasift.bench.internal.scrapers.TextScore.Relevance;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.JsonWriter;
+import org.parasift.train.news.internal.measures.Retention;
+import org.parasift.train.news.internal.measures.ScraperCorpus;
+import org.parasift.train.news.internal.measures.ScraperCorpus.Page;
+import org.parasift.train.news.internal.measures.StoryCounter.Counts;
 
 class ScraperBenchmarkTest {
     private static final String STORY = """
@@ -56,8 +58,8 @@ class ScraperBenchmarkTest {
     @Test
     void averagesOverTextsAndListsTheWorst() throws IOException {
         ScraperCorpus corpus = corpus(text("a", "x", ""), text("a", "y", ""), text("b", "x", ""));
-        Page english = corpus.pages.get(0);
-        Page other = corpus.pages.get(1);
+        Page english = corpus.pages().get(0);
+        Page other = corpus.pages().get(1);
         ScoreReport report = ScraperReport.of(
                 corpus,
                 List.of(
@@ -90,7 +92,7 @@ class ScraperBenchmarkTest {
     }
 
     private static TextScore score(Page page, String scraper, Counts before, Counts after, Relevance relevance) {
-        return new TextScore(page, scraper, ScraperReport.OURS, before, after, relevance);
+        return new TextScore(page, scraper, ScraperReport.OURS, new Retention(before, after), relevance);
     }
 
     private ScraperCorpus corpus(String... texts) throws IOException {

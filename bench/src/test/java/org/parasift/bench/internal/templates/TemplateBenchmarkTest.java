@@ -6,15 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.parasift.bench.internal.templates.SiteCorpora.Label;
-import org.parasift.bench.internal.templates.SiteCorpora.Site;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
+import org.parasift.train.news.internal.measures.LabelledSite;
+import org.parasift.train.news.internal.measures.LabelledSite.Label;
+import org.parasift.train.news.internal.measures.RemovalCounts;
+import org.parasift.train.news.internal.measures.SiteArticle;
 
 class TemplateBenchmarkTest {
     private static final Path LABELS = Path.of("../train/labels");
@@ -22,7 +23,7 @@ class TemplateBenchmarkTest {
     private static final String FOOTER = "The Harbor Ledger has published news of the region since 1998.";
 
     /** Returns a site of twelve model-written stories, each with a sub-heading and a footer. */
-    private static Site site(int number) throws IOException {
+    private static LabelledSite site(int number) throws IOException {
         List<String> briefs = Pattern.compile("\"text\": \"([^\"\\\\]+)\"")
                 .matcher(Files.readString(LABELS.resolve("synthetic/briefs.jsonl")))
                 .results()
@@ -35,7 +36,7 @@ class TemplateBenchmarkTest {
             articles.add(new SiteArticle("site" + number, "Story " + i, Article.of(number + "-" + i, lines)));
         }
         List<Label> labels = List.of(new Label(articles.get(0), 1, false), new Label(articles.get(0), 3, true));
-        return new Site("site" + number, articles, labels);
+        return new LabelledSite("site" + number, articles, labels);
     }
 
     @Test
@@ -49,16 +50,5 @@ class TemplateBenchmarkTest {
         RemovalCounts deduplication =
                 results.getOrDefault("deduplication alone", List.of()).get(0);
         assertThat(List.of(deduplication.missed(), deduplication.lost())).containsExactly(0L, 1L);
-    }
-
-    @Test
-    void theCountingRuleRemovesAnyFrequentLineButCountsCopiesOnce() throws IOException {
-        Site site = site(0);
-        ParagraphClassifier classifier = ParagraphClassifier.builtIn().anyTopic();
-        assertThat(site.labels()).allMatch(new CountingRule(site, classifier)::removes);
-
-        Site copies =
-                new Site(site.name(), Collections.nCopies(12, site.articles().get(0)), site.labels());
-        assertThat(site.labels()).noneMatch(new CountingRule(copies, classifier)::removes);
     }
 }

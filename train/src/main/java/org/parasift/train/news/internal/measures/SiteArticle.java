@@ -1,11 +1,11 @@
-package org.parasift.bench.internal.templates;
+package org.parasift.train.news.internal.measures;
 
 import java.util.List;
 import org.parasift.text.Article;
 
 /** An article with its site and title. */
-record SiteArticle(String site, String title, Article article) {
-    List<String> lines() {
+public record SiteArticle(String site, String title, Article article) {
+    public List<String> lines() {
         return article.paragraphs().stream().map(article::text).toList();
     }
 }

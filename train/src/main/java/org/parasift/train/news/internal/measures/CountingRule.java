@@ -1,4 +1,4 @@
-package org.parasift.bench.internal.templates;
+package org.parasift.train.news.internal.measures;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,11 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.parasift.bench.internal.templates.SiteCorpora.Label;
-import org.parasift.bench.internal.templates.SiteCorpora.Site;
 import org.parasift.classify.Decision;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.train.news.internal.measures.LabelledSite.Label;
 
 /**
  * The baseline that only counts. It removes a line that is in three stories of its site and has a spam probability of
@@ -29,7 +28,7 @@ final class CountingRule {
     private final Map<String, Integer> storiesWithLine = new HashMap<>();
     private final Map<SiteArticle, List<Verdict>> verdicts = new HashMap<>();
 
-    CountingRule(Site site, ParagraphClassifier classifier) {
+    CountingRule(LabelledSite site, ParagraphClassifier classifier) {
         this.classifier = classifier;
         site.articles().forEach(this::count);
     }

@@ -1,7 +1,10 @@
-package org.parasift.bench.internal.segments;
+package org.parasift.train.news.internal.measures;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Verdict;
 import org.parasift.text.Paragraph;
 import org.parasift.train.news.internal.segments.Scrape;
 
@@ -10,12 +13,19 @@ import org.parasift.train.news.internal.segments.Scrape;
  *
  * @param cutSentences the number of places where removed text borders on kept text inside a sentence of the story
  */
-record CharacterCounts(int spam, int removedSpam, int story, int removedStory, int cutSentences) {
+public record CharacterCounts(int spam, int removedSpam, int story, int removedStory, int cutSentences) {
     /** End a sentence in scripts that {@link Scrape#isInsideSentence} does not know. */
     private static final String OTHER_FULL_STOPS = "。！？।؟۔";
 
+    /** Cleans an article and counts the result. */
+    public static CharacterCounts of(Scrape scrape, ArticleCleaner cleaner) {
+        List<Verdict> segments = cleaner.clean(scrape.article()).segments();
+        List<Paragraph> ranges = segments.stream().map(Verdict::paragraph).toList();
+        return of(scrape, ranges, i -> segments.get(i).decision() == Decision.DROP);
+    }
+
     /** Counts the result for an article, given the ranges that were classified and a test for the removed ones by index. */
-    static CharacterCounts of(Scrape scrape, List<Paragraph> ranges, IntPredicate isRemoved) {
+    public static CharacterCounts of(Scrape scrape, List<Paragraph> ranges, IntPredicate isRemoved) {
         String text = scrape.article().text();
         int removedSpam = 0;
         int removedStory = 0;
@@ -39,7 +49,7 @@ record CharacterCounts(int spam, int removedSpam, int story, int removedStory, i
     }
 
     /** Returns the fraction of boilerplate removed and the fraction of story kept, with a weight for each article. */
-    static double[] fractions(List<CharacterCounts> articles, double[] weights) {
+    public static double[] fractions(List<CharacterCounts> articles, double[] weights) {
         double spam = 0;
         double removedSpam = 0;
         double story = 0;

@@ -1,4 +1,4 @@
-package org.parasift.bench.internal.scrapers;
+package org.parasift.train.news.internal.measures;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.markup.JsonLines;
@@ -21,7 +22,7 @@ public final class ScraperCorpus {
      * @param forgiven passages that are neither story nor boilerplate, such as the headline and captions
      * @param texts the extracted texts by scraper, in file order
      */
-    record Page(
+    public record Page(
             String id,
             String site,
             String language,
@@ -30,8 +31,8 @@ public final class ScraperCorpus {
             List<String> forgiven,
             Map<String, String> texts) {}
 
-    final List<Page> pages;
-    final SortedMap<String, String> hashes;
+    private final List<Page> pages;
+    private final SortedMap<String, String> hashes;
 
     private ScraperCorpus(List<Page> pages, SortedMap<String, String> hashes) {
         this.pages = pages;
@@ -44,6 +45,13 @@ public final class ScraperCorpus {
      * @throws InputException if a page or text appears twice, or a text has no page
      */
     public static ScraperCorpus read(Path pageFile, Path textFile, int limit) throws IOException {
+        ScraperCorpus all = read(pageFile, textFile, (page, scraper) -> true);
+        return new ScraperCorpus(all.pages.stream().limit(limit).toList(), all.hashes);
+    }
+
+    /** Reads the files like {@link #read(Path, Path, int)}, but keeps only the texts selected by page and scraper. */
+    public static ScraperCorpus read(Path pageFile, Path textFile, BiPredicate<Page, String> selected)
+            throws IOException {
         SortedMap<String, String> hashes = new TreeMap<>();
         Map<String, Page> pages = new LinkedHashMap<>();
         JsonLines.read(pageFile, List.of("body"), hashes, (json, line) -> {
@@ -60,17 +68,24 @@ public final class ScraperCorpus {
             if (page == null) {
                 throw new InputException(textFile.toString(), line, "id '" + id + "'", "that of a page in " + pageFile);
             }
-            if (page.texts().put(scraper, json.path("text").asText()) != null) {
+            if (selected.test(page, scraper)
+                    && page.texts().put(scraper, json.path("text").asText()) != null) {
                 String found = "a second text of '" + scraper + "' for id '" + id + "'";
                 throw new InputException(textFile.toString(), line, found, "one");
             }
         });
         return new ScraperCorpus(
-                pages.values().stream()
-                        .filter(page -> !page.texts().isEmpty())
-                        .limit(limit)
-                        .toList(),
-                hashes);
+                pages.values().stream().filter(page -> !page.texts().isEmpty()).toList(), hashes);
+    }
+
+    /** Returns the pages that have a text, in file order. */
+    public List<Page> pages() {
+        return pages;
+    }
+
+    /** Returns the SHA-256 of both files, by name. */
+    public SortedMap<String, String> hashes() {
+        return hashes;
     }
 
     private static Page page(String id, JsonNode json) {

@@ -1,9 +1,9 @@
-package org.parasift.bench.internal.templates;
+package org.parasift.train.news.internal.measures;
 
 import java.util.List;
 
 /** Counts the labelled lines and characters that a method removes and keeps. The counts may be weighted. */
-final class RemovalCounts {
+public final class RemovalCounts {
     private double removedSpam;
     private double missedSpam;
     private double lostStory;
@@ -14,7 +14,7 @@ final class RemovalCounts {
     private double keptChars;
 
     /** Sums counts, each multiplied by its weight. */
-    static RemovalCounts sum(List<RemovalCounts> parts, double[] weights) {
+    public static RemovalCounts sum(List<RemovalCounts> parts, double[] weights) {
         RemovalCounts sum = new RemovalCounts();
         for (int i = 0; i < parts.size(); i++) {
             RemovalCounts part = parts.get(i);
@@ -30,7 +30,7 @@ final class RemovalCounts {
         return sum;
     }
 
-    void add(boolean spam, boolean removed, int length) {
+    public void add(boolean spam, boolean removed, int length) {
         if (spam && removed) {
             removedSpam++;
             removedSpamChars += length;
@@ -46,35 +46,35 @@ final class RemovalCounts {
         }
     }
 
-    long spam() {
+    public long spam() {
         return Math.round(removedSpam + missedSpam);
     }
 
-    long missed() {
+    public long missed() {
         return Math.round(missedSpam);
     }
 
-    long lost() {
+    public long lost() {
         return Math.round(lostStory);
     }
 
-    double f1() {
+    public double f1() {
         return ratio(2 * removedSpam, missedSpam + lostStory);
     }
 
-    double f1OfChars() {
+    public double f1OfChars() {
         return ratio(2 * removedSpamChars, missedSpamChars + lostChars);
     }
 
-    double spamRemoved() {
+    public double spamRemoved() {
         return ratio(removedSpam, missedSpam);
     }
 
-    double storyLinesKept() {
+    public double storyLinesKept() {
         return ratio(keptStory, lostStory);
     }
 
-    double storyCharsKept() {
+    public double storyCharsKept() {
         return ratio(keptChars, lostChars);
     }
 

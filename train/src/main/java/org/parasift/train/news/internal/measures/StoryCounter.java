@@ -1,4 +1,4 @@
-package org.parasift.bench.internal.scrapers;
+package org.parasift.train.news.internal.measures;
 
 import java.util.BitSet;
 import java.util.HashSet;
@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * Measures how much of a text is one page's story, and how much is boilerplate. Words are those of {@code WordGrams}.
  * Markdown's link targets and images are not text. Immutable and thread-safe.
  */
-final class StoryCounter {
+public final class StoryCounter {
     private static final int N = 4;
     private static final String CJK = "\\u3040-\\u30ff\\u3400-\\u9fff";
     private static final Pattern WORD =
@@ -36,14 +36,14 @@ final class StoryCounter {
      * @param story the distinct word 4-grams that are in the ground truth
      * @param boilerplate the words that are in no 4-gram of the ground truth or of a forgiven passage
      */
-    record Counts(int story, int boilerplate) {}
+    public record Counts(int story, int boilerplate) {}
 
-    StoryCounter(String body, List<String> forgivenPassages) {
+    public StoryCounter(String body, List<String> forgivenPassages) {
         story.addAll(grams(words(body)));
         forgivenPassages.forEach(passage -> forgiven.addAll(grams(words(passage))));
     }
 
-    Counts count(String text) {
+    public Counts count(String text) {
         String withoutImages = IMAGE.matcher(text).replaceAll(" ");
         List<String> words = words(TARGET.matcher(withoutImages).replaceAll("]"));
         List<List<String>> grams = grams(words);
@@ -59,6 +59,11 @@ final class StoryCounter {
             }
         }
         return new Counts(found.size(), words.size() - covered.cardinality());
+    }
+
+    /** Counts a text that is only story by its words, so that repeated passages count too. */
+    public static Counts countWords(String story) {
+        return new Counts(words(story).size(), 0);
     }
 
     private static List<String> words(String text) {

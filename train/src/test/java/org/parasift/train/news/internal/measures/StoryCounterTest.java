@@ -1,4 +1,4 @@
-package org.parasift.bench.internal.scrapers;
+package org.parasift.train.news.internal.measures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.bench.internal.scrapers.StoryCounter.Counts;
+import org.parasift.train.news.internal.measures.StoryCounter.Counts;
 
 class StoryCounterTest {
     private final StoryCounter counter = new StoryCounter("a b c d e f 東京大学", List.of("w x y z"));

@@ -1,0 +1,16 @@
+/**
+ * Measures what cleaning keeps and removes, for the benchmarks and {@code compare --development}. Not public API.
+ *
+ * <ul>
+ *   <li>Scraped text: {@link ScraperCorpus} reads it, {@link StoryCounter} aligns it with its page's ground truth, and
+ *       {@link Retention} compares the counts before and after cleaning.
+ *   <li>Site templates: {@link LabelledSite} reads the articles, and {@link SiteRemovals} returns the {@link
+ *       RemovalCounts} of templates and of their baseline.
+ *   <li>Missing line breaks: {@link CharacterCounts}.
+ *   <li>Text from other articles: {@link SplicedArticle}.
+ * </ul>
+ */
+@NullMarked
+package org.parasift.train.news.internal.measures;
+
+import org.jspecify.annotations.NullMarked;
