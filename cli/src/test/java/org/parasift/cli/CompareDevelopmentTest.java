@@ -17,12 +17,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.Calibration;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
@@ -36,6 +39,12 @@ class CompareDevelopmentTest {
     private static final String PAGES = "pages-eval.csv";
     private static final String HTML = "html/html-more.jsonl.xz";
     private static final String TOPICS = "topics/topics-dev.jsonl.xz";
+    private static final List<String> TEST_SETS = List.of(
+            "text-news.jsonl.xz",
+            "topics/news-pool.jsonl.xz",
+            "sealed.bin",
+            "train/labels/recent/test.csv",
+            "train/labels/recent/topics-test.csv");
 
     @TempDir
     static Path models;
@@ -46,14 +55,32 @@ class CompareDevelopmentTest {
     /** Drops both. */
     private static Path strong;
 
+    /** Has every development set, and folders in place of the test sets. */
+    @TempDir
+    static Path full;
+
+    /** The comparison of the weak model with the strong one on {@link #full}, as text and as JSON. */
+    private static String table;
+
+    private static JsonNode result;
+
     @TempDir
     Path data;
 
     @BeforeAll
-    static void trainModels() throws IOException {
+    static void trainAndCompareModels() throws IOException {
         String rows = rows("training", "");
         strong = train("strong", rows);
         weak = train("weak", rows.replace(",3,spam,", ",3,on-topic,"));
+        for (String file : TEST_SETS) {
+            Files.createDirectories(full.resolve(file));
+        }
+        Path json = models.resolve("result.json");
+        Run run = Run.in(
+                models, "", "compare", weak, strong, "--development", DevelopmentFiles.all(full), "--json", json);
+        assertThat(run.code()).as(run.err()).isZero();
+        table = run.out();
+        result = new ObjectMapper().readTree(json.toFile());
     }
 
     private static Path train(String name, String rows) throws IOException {
@@ -65,12 +92,14 @@ class CompareDevelopmentTest {
     }
 
     @Test
-    void reportsTheKnownDifferenceOnEveryParagraphSet() throws IOException {
-        DevelopmentFiles.all(data);
-
-        JsonNode result = json(weak, strong);
-
-        for (String file : List.of(FRESH, PAGES, "fresh-pages.csv", "languages/sites-dev-labels.csv")) {
+    void reportsTheKnownDifferenceOnEveryParagraphSet() {
+        for (String file : List.of(
+                FRESH,
+                PAGES,
+                "fresh-pages.csv",
+                "languages/sites-dev-labels.csv",
+                "english-sites-labels.csv",
+                "languages/more-sites-labels.csv")) {
             JsonNode set = set(result, file);
             assertThat(set.path("sites").asInt()).as(file).isEqualTo(ARTICLES);
             JsonNode f1 = metric(set, "spam F1");
@@ -78,51 +107,166 @@ class CompareDevelopmentTest {
             assertThat(f1.path("b").asDouble()).isEqualTo(1);
             assertThat(f1.path("interval95").path(0).asDouble()).isCloseTo(1.0 / 3, within(1e-6));
             assertThat(f1.path("conclusion").asText()).isEqualTo("b-better");
+            assertThat(metric(set, "spam F1 per site").path("difference").asDouble())
+                    .isCloseTo(1.0 / 3, within(1e-6));
+            assertThat(values(metric(set, "story characters kept"))).containsExactly(1.0, 1.0);
             assertThat(metric(set, "spam recall per site").path("difference").asDouble())
                     .isEqualTo(0.5);
             assertThat(metric(set, "on-topic recall").path("conclusion").asText())
                     .isEqualTo("undecided");
         }
-        assertThat(result.path("sets")).hasSize(7);
-        assertThat(result.path("skipped")).isEmpty();
+        assertThat(result.path("sets")).hasSize(23);
         assertThat(result.path("speed").findValuesAsText("unit")).containsExactly("MB/s", "MB/s", "ms");
     }
 
+    /** The weak model drops only the repetitions of the notice. */
     @Test
-    void theTableFitsEightyColumns() throws IOException {
-        DevelopmentFiles.all(data);
+    void countsTheWordsThatStoriesLoseInEachLayout() {
+        JsonNode found = named("Statements");
+        assertThat(values(metric(found, "words kept"))).containsExactly(440.0 / 524, 410.0 / 524);
+        assertThat(values(metric(found, "damaged texts"))).containsExactly(1.0, 10.0);
+        assertThat(values(metric(found, "ruined texts"))).containsExactly(1.0, 1.0);
+        assertThat(found.path("damagedOnlyByB").findValuesAsText("id"))
+                .hasSize(9)
+                .doesNotContain("a0");
+        assertThat(values(metric(named("Statements, one line"), "words kept"))).startsWith(1.0);
+        assertThat(values(metric(named("Statements, wrapped"), "damaged texts")))
+                .endsWith(10.0);
+        assertThat(table).contains("Translated news (languages/ntrex-dev.jsonl.xz): 13 articles, 2 documents\n");
+    }
 
-        String text = compare(strong, weak).out();
+    @Test
+    void scoresASampleOfScrapedTexts() {
+        JsonNode set = named("Scraped texts");
 
-        assertThat(text)
+        assertThat(set.path("articles").asInt()).isEqualTo(12);
+        assertThat(values(metric(set, "damaged texts"))).containsExactly(12.0, 12.0);
+        assertThat(values(metric(set, "ruined texts"))).containsExactly(0.0, 0.0);
+        assertThat(values(metric(set, "boilerplate removed"))).containsExactly(1.0, 1.0);
+        assertThat(set.path("trainedOn")).isEmpty();
+    }
+
+    @Test
+    void theScrapedTextsOfHeldOutPagesAreNeverScored() throws IOException {
+        write(data, PAGES, HEADER + rows("eval", ""));
+        DevelopmentFiles.scraped(data, number -> "s2.example");
+
+        assertThat(compare(weak, strong).out()).contains("html/scraped-dev.jsonl.xz: too few usable rows");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"segments.sha256.scraped-dev.jsonl.xz", "data.sha256.html-dev.jsonl.xz"})
+    void scrapedTextsAreTrainingScoresIfAModelHasSeenThemOrTheirPages(String key) throws IOException {
+        DevelopmentFiles.scraped(data, number -> "s" + number + ".example");
+
+        assertThat(compare(keepingAll(), withManifest(Map.of(key, "0"))).out())
+                .contains("TRAINING SCORES: this set is in the training data of B\n")
+                .containsPattern("Scraped texts: damaged texts +0 +12  training\n");
+    }
+
+    /** Each inserted headline is the prompt, which both models drop, and each lead is prose, which they keep. */
+    @ParameterizedTest
+    @CsvSource({"English sites", "More sites"})
+    void scoresSplicedAndJoinedArticles(String name) {
+        JsonNode spliced = named(name + ", spliced");
+        assertThat(spliced.path("articles").asInt()).isEqualTo(3 * ARTICLES);
+        assertThat(values(metric(spliced, "spam recall per site"))).containsExactly(0.5, 0.5);
+        assertThat(values(metric(spliced, "on-topic recall"))).containsExactly(1.0, 1.0);
+
+        // A linear model keeps or drops a joined article as a whole, and the weak one keeps them all.
+        JsonNode joined = named(name + ", one line");
+        assertThat(values(metric(joined, "boilerplate removed"))).containsExactly(0.0, 0.7);
+        assertThat(values(metric(joined, "story characters kept"))).startsWith(1.0);
+        assertThat(metric(joined, "story characters kept").path("b").asDouble()).isCloseTo(0.3, within(0.02));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"English sites", "More sites"})
+    void onlyTheSimpleRuleRemovesARecurringLineThatLooksLikeStory(String name) {
+        assertThat(values(metric(named(name + ", templates"), "spam F1"))).containsExactly(2.0 / 3, 1.0);
+        assertThat(values(metric(named(name + ", simple rule"), "spam F1"))).containsExactly(1.0, 1.0);
+        assertThat(values(metric(named(name + ", simple rule"), "on-topic recall")))
+                .containsExactly(1.0, 1.0);
+    }
+
+    @Test
+    void templatesRemoveWhatTheModelAloneKeeps() throws IOException {
+        DevelopmentFiles.sites(data, "english-sites");
+
+        JsonNode sets = json(keepingAll(), strong).path("sets");
+
+        assertThat(values(metric(find(sets, "name", "English sites"), "spam F1")))
+                .containsExactly(0.0, 1.0);
+        assertThat(values(metric(find(sets, "name", "English sites, templates"), "spam F1")))
+                .containsExactly(1.0, 1.0);
+    }
+
+    @Test
+    void theOutputEndsWithTheRowsOnWhichBIsWorse() throws IOException {
+        // The strong model drops the notice, which is story in one article of the first set and in all of the second.
+        write(data, FRESH, HEADER + rows("fresh", "none").replace("fresh0,3,spam,", "fresh0,3,on-topic,"));
+        write(data, PAGES, HEADER + rows("eval", "").replace(",3,spam,", ",3,on-topic,"));
+
+        String text = compare(weak, strong).out();
+
+        assertThat(text.substring(text.indexOf("B is worse on")).replaceAll(" +[\\d.]{6}", ""))
+                .isEqualTo("""
+                B is worse on 9 rows                                       A       B
+
+                Story loss, significant
+                  English page text: on-topic recall
+                  English page text: story characters kept
+
+                Story loss, not significant
+                  English articles: on-topic recall
+                  English articles: story characters kept
+                  English articles, one line: story characters kept
+
+                Other rows, significant
+                  English page text: spam F1
+                  English page text: spam F1 per site
+                  English page text: average precision
+
+                Other rows, not significant
+                  English articles: average precision
+                """);
+        assertThat(text).contains("  English page text: on-topic recall                  1.0000  0.6667\n");
+        assertThat(result.path("worse").path(0).toString())
+                .startsWith("{\"set\":\"Statements\",\"file\":\"statements.jsonl.xz\",\"name\":\"words kept\"")
+                .endsWith("\"conclusion\":\"b-worse\",\"significant\":true,\"storyLoss\":true}");
+    }
+
+    @Test
+    void theTableFitsEightyColumns() {
+        assertThat(table)
                 .contains("English articles (fresh-articles.csv): 10 articles, 10 sites\n")
-                .contains("  spam F1                1.0000  0.6667  -0.3333  -0.3333 to -0.3333  B worse\n")
+                .contains("  spam F1                0.6667  1.0000  +0.3333  +0.3333 to +0.3333  B better\n")
+                .contains("  damaged texts               1      10       +9           +7 to +10  B worse\n")
+                .contains("    B keeps 87%, A 94% of a1\n")
                 .containsPattern("English, MB/s +[\\d.]+ +[\\d.]+ +[\\d.]+ +[\\d.]+ to [\\d.]+\n");
-        assertThat(text.substring(text.indexOf("\n\n")).lines()).allMatch(line -> line.length() <= 80);
+        assertThat(table.substring(table.indexOf("\n\n")).lines()).allMatch(line -> line.length() <= 80);
     }
 
     /** Opening a folder as a file fails for every user, including root, even if the bytes would only be hashed. */
     @Test
-    void testSetsAreNeverOpenedAndAccuracyIsRepeatable() throws IOException {
-        DevelopmentFiles.all(data);
-        JsonNode before = json(weak, strong);
-        for (String file : List.of(
-                "text-news.jsonl.xz",
-                "topics/news-pool.jsonl.xz",
-                "html/html-dev.jsonl.xz",
-                "sealed.bin",
-                "train/labels/recent/test.csv",
-                "train/labels/recent/topics-test.csv")) {
-            Files.createDirectories(data.resolve(file));
-        }
+    void testSetsAreNeverOpened() {
+        assertThat(TEST_SETS).allMatch(file -> Files.isDirectory(full.resolve(file)));
+        assertThat(result.path("skipped")).isEmpty();
+    }
 
-        JsonNode after = json(weak, strong);
+    @Test
+    void oneThreadGivesTheSameAccuracy() throws Exception {
+        DevelopmentFiles.sites(data, "english-sites");
+        write(data, "statements.jsonl.xz", DevelopmentFiles.stories(ARTICLES));
 
-        assertThat(before.path("skipped"))
-                .as("files that the command wants besides the development sets")
-                .isEmpty();
-        assertThat(after.path("skipped")).isEmpty();
-        assertThat(after.path("sets")).hasSize(7).isEqualTo(before.path("sets"));
+        // Parallel streams run in the pool of the thread that starts them.
+        ForkJoinPool oneThread = new ForkJoinPool(1);
+        JsonNode again = oneThread.submit(() -> json(weak, strong)).get();
+        oneThread.shutdown();
+
+        assertThat(again.path("sets"))
+                .hasSize(8)
+                .allMatch(set -> set.equals(named(set.path("name").asText())));
     }
 
     @Test
@@ -139,23 +283,24 @@ class CompareDevelopmentTest {
 
     @Test
     void markupModelsAreComparedOnPagesOutsideTheHeldOutFold() throws IOException {
-        DevelopmentFiles.all(data);
+        write(data, HTML, DevelopmentFiles.pages());
+        write(data, PAGES, HEADER + rows("eval", ""));
 
-        JsonNode result = json("built-in", markupFile());
+        JsonNode markup = json("built-in", markupFile());
 
-        assertThat(result.path("sets")).hasSize(1);
-        JsonNode set = set(result, HTML);
+        assertThat(markup.path("sets")).hasSize(1);
+        JsonNode set = set(markup, HTML);
         assertThat(set.path("articles").asInt()).isEqualTo(12);
         assertThat(values(metric(set, "word 4-gram F1"))).containsExactly(1.0, 1.0);
         assertThat(set.path("trainedOn")).map(JsonNode::asText).containsExactly("A", "B");
-        assertThat(result.path("speed").findValuesAsText("file")).containsExactly(HTML, HTML);
+        assertThat(markup.path("speed").findValuesAsText("file")).containsExactly(HTML, HTML);
     }
 
     @Test
     void articlesThatOneModelWasTrainedOnAreExcludedForBoth() throws IOException {
         write(data, PAGES, HEADER + rows("eval", "") + article("training3", ""));
 
-        JsonNode set = set(json("built-in", strong), PAGES);
+        JsonNode set = set(json(withManifest(Map.of()), strong), PAGES);
 
         assertThat(set.path("articles").asInt()).isEqualTo(ARTICLES);
         assertThat(set.path("excluded")).map(JsonNode::asText).containsExactly("training3");
@@ -210,7 +355,8 @@ class CompareDevelopmentTest {
 
         assertThat(compare(weak, strong).out())
                 .contains("10 articles, 1 site\n", "too few sites")
-                .doesNotContain("better", " to +");
+                .doesNotContain("better", " to +")
+                .endsWith("\nB is worse on no row.\n");
     }
 
     @Test
@@ -219,8 +365,10 @@ class CompareDevelopmentTest {
         write(data, FRESH, HEADER + rows("licensed", "MIT"));
 
         assertThat(compare(weak, strong).out())
+                .containsOnlyOnce("skipped   fresh-articles.csv: too few usable rows\n")
+                .containsOnlyOnce("skipped   languages/more-sites-labels.csv: no such file\n")
                 .contains(
-                        "skipped   fresh-articles.csv: too few usable rows\n",
+                        "skipped   html/html-dev.jsonl.xz: no such file\n",
                         "skipped   topics/topics-dev.jsonl.xz: no such file\n",
                         "skipped   articles-raw.jsonl.gz: no such file\n");
     }
@@ -232,7 +380,7 @@ class CompareDevelopmentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({PAGES, TOPICS, HTML, "articles-raw.jsonl.gz"})
+    @CsvSource({PAGES, TOPICS, HTML, "statements.jsonl.xz", "articles-raw.jsonl.gz"})
     void aDamagedFileIsAnErrorThatNamesIt(String file) throws IOException {
         write(data, FRESH, HEADER + rows("fresh", "none"));
         write(data, file, "{\"id\": \n");
@@ -253,10 +401,11 @@ class CompareDevelopmentTest {
     @Test
     void unsuitableModelsAreRefused() throws IOException {
         Path otherLabels = train("labels", rows("training", "").replace(",spam,", ",advert,"));
+        Path markup = markupFile();
 
         assertFails(compare(weak, otherLabels), ExitCode.UNUSABLE_MODEL, "labels advert, on-topic");
-        assertFails(compare(markupFile(), weak), ExitCode.UNUSABLE_MODEL, "weak.psm: a text model");
-        assertFails(compare(markupFile(), data.resolve("none.psm")), ExitCode.UNUSABLE_MODEL, "no such model");
+        assertFails(compare(markup, weak), ExitCode.UNUSABLE_MODEL, "weak.psm: a text model");
+        assertFails(compare(markup, data.resolve("none.psm")), ExitCode.UNUSABLE_MODEL, "no such model");
     }
 
     @Test
@@ -271,6 +420,14 @@ class CompareDevelopmentTest {
         try (OutputStream out = Files.newOutputStream(file)) {
             MarkupModel.builtIn().write(out);
         }
+        return file;
+    }
+
+    /** Returns the strong model with probabilities near 0.5, and a drop threshold that they do not reach. */
+    private Path keepingAll() throws IOException {
+        Path file = data.resolve("keeping.psm");
+        Model doubting = ModelFile.read(strong).with(new Calibration.Platt(0.01, 0));
+        ModelFile.write(doubting.with(new DecisionPolicy("spam", 1, 1)), file);
         return file;
     }
 
@@ -298,8 +455,12 @@ class CompareDevelopmentTest {
         return new ObjectMapper().readTree(run.out());
     }
 
-    private static JsonNode set(JsonNode result, String file) {
-        return find(result.path("sets"), "file", file);
+    private static JsonNode set(JsonNode comparison, String file) {
+        return find(comparison.path("sets"), "file", file);
+    }
+
+    private static JsonNode named(String name) {
+        return find(result.path("sets"), "name", name);
     }
 
     private static JsonNode metric(JsonNode set, String name) {

@@ -12,11 +12,12 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
-/** Writes a tiny data folder for {@code compare --development}. Every article is from another site. */
+/** Writes a tiny data folder for {@code compare --development}. Every labelled article is from another site. */
 final class DevelopmentFiles {
     static final int ARTICLES = 10;
     static final String PROMPT = "Subscribe to our newsletter";
@@ -41,7 +42,59 @@ final class DevelopmentFiles {
         write(folder, "html/html-more.jsonl.xz", pages());
         write(folder, "articles-raw.jsonl.gz", topics());
         write(folder, "languages/sites-dev.jsonl.xz", topics());
+        sites(folder, "english-sites");
+        sites(folder, "languages/more-sites");
+        write(folder, "statements.jsonl.xz", stories(ARTICLES));
+        write(folder, "languages/ntrex-dev.jsonl.xz", stories(4 * ARTICLES));
+        scraped(folder, number -> "s" + number + ".example");
         return folder;
+    }
+
+    /** Writes six articles per site, of four story paragraphs, a prompt and a notice. The first of each is labelled. */
+    static void sites(Path folder, String name) throws IOException {
+        Random random = new Random(3);
+        StringBuilder articles = new StringBuilder();
+        StringBuilder labels = new StringBuilder("article,paragraph,label,kind,sure,site,text\n");
+        for (int number = 0; number < 6 * ARTICLES; number++) {
+            List<String> texts = Stream.concat(
+                            Stream.generate(() -> sentence(POLITICS, random)).limit(4), Stream.of(PROMPT, NOTICE))
+                    .toList();
+            String site = "s" + number % ARTICLES + ".example";
+            ObjectNode article = record(number).put("site", site).put("title", PROMPT);
+            articles.append(article.put("text", String.join("\n", texts))).append('\n');
+            for (int index = 0; number < ARTICLES && index < texts.size(); index++) {
+                String label = index < 4 ? "on-topic" : "spam";
+                labels.append(String.join(",", "a" + number, "" + index, label, "", "yes", site, texts.get(index)));
+                labels.append('\n');
+            }
+        }
+        write(folder, name + ".jsonl.xz", articles.toString());
+        write(folder, name + "-labels.csv", labels.toString());
+    }
+
+    /** Returns texts of 41 words, whose story also has the three words of the notice twice, or 20 times in the first. */
+    static String stories(int count) {
+        Random random = new Random(4);
+        return lines(count, number -> record(number)
+                .put("document", "d" + number % 2)
+                .put("text", sentence(POLITICS, random) + ("\n" + NOTICE).repeat(number == 0 ? 20 : 2)));
+    }
+
+    /** Writes two scrapers' texts of 16 pages. Each story ends in lines like the notice. */
+    static void scraped(Path folder, IntFunction<String> site) throws IOException {
+        Random random = new Random(5);
+        String ending =
+                IntStream.range(0, 5).mapToObj(n -> "\n" + NOTICE + " " + n).collect(Collectors.joining());
+        List<String> bodies = Stream.generate(
+                        () -> sentence(POLITICS, random) + "\n" + sentence(POLITICS, random) + ending)
+                .limit(16)
+                .toList();
+        write(folder, "html/html-dev.jsonl.xz", lines(16, number -> record(number)
+                .put("site", site.apply(number))
+                .put("body", bodies.get(number))));
+        write(folder, "html/scraped-dev.jsonl.xz", lines(32, number -> record(number / 2)
+                .put("scraper", "scraper" + number % 2)
+                .put("text", bodies.get(number / 2) + ("\n" + PROMPT).repeat(5))));
     }
 
     /** Returns the rows of articles with two story paragraphs, a {@link #PROMPT} and a {@link #NOTICE} as spam. */

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         footer = """
 
                 With --development, the command compares accuracy and speed on the development sets of the built-in model \
-                instead.
+                instead, and lists the rows on which B is worse.
 
                 Examples:
                   parasift compare built-in new.psm fresh.csv
@@ -62,7 +62,7 @@ public final class CompareCommand extends BaseCommand {
     @Option(
             names = "--development",
             paramLabel = "DIR",
-            description = "Data folder of the built-in model, in place of DATA. Its test sets are never read. The"
+            description = "Data folder of the built-in model, in place of DATA. Its test sets are never scored. The"
                     + " models may also be markup models.")
     private @Nullable Path development;
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import org.parasift.train.eval.PairedComparison.Difference;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
+import org.parasift.train.news.internal.development.DevelopmentComparison.Row;
 import org.parasift.train.news.internal.development.Metric;
 import org.parasift.train.news.internal.development.SetResult;
 import org.parasift.train.news.internal.development.SpeedComparison;
@@ -24,16 +25,28 @@ final class DevelopmentJson {
                 .forEach(file -> skipped.addObject().put("file", file.file()).put("reason", file.reason()));
         ArrayNode speed = json.putArray("speed");
         comparison.speed().forEach(measurement -> add(speed.addObject(), measurement));
+        ArrayNode worse = json.putArray("worse");
+        for (Row row : comparison.worse()) {
+            ObjectNode entry = worse.addObject()
+                    .put("set", row.set().title())
+                    .put("file", row.set().file());
+            add(entry, row.metric(), row.set().conclusion(row.metric()));
+        }
         return json;
     }
 
     private static void add(ObjectNode json, SetResult set) {
         json.put("name", set.title()).put("file", set.file());
-        json.put("articles", set.articles()).put("sites", set.sites());
+        json.put("articles", set.articles()).put("sites", set.sites()).put("unit", set.unit());
         set.overlap().trainedOn().forEach(json.putArray("trainedOn")::add);
         set.overlap().excluded().forEach(json.putArray("excluded")::add);
         ArrayNode metrics = json.putArray("metrics");
         set.metrics().forEach(metric -> add(metrics.addObject(), metric, set.conclusion(metric)));
+        ArrayNode damaged = json.putArray("damagedOnlyByB");
+        set.damagedOnlyByB().forEach(text -> damaged.addObject()
+                .put("id", text.id())
+                .put("a", text.a())
+                .put("b", text.b()));
     }
 
     private static void add(ObjectNode json, Metric metric, SetResult.Conclusion conclusion) {
@@ -46,6 +59,7 @@ final class DevelopmentJson {
                     .add(difference.interval().high());
         }
         json.put("conclusion", conclusion.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        json.put("significant", metric.significant()).put("storyLoss", metric.measuresStoryLoss());
     }
 
     private static void add(ObjectNode json, SpeedComparison speed) {

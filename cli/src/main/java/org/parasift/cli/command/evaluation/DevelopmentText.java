@@ -1,34 +1,41 @@
 package org.parasift.cli.command.evaluation;
 
+import java.util.List;
 import java.util.Locale;
 import org.parasift.cli.output.Figures;
 import org.parasift.train.eval.PairedComparison.Difference;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
+import org.parasift.train.news.internal.development.DevelopmentComparison.Row;
 import org.parasift.train.news.internal.development.Metric;
 import org.parasift.train.news.internal.development.SetResult;
+import org.parasift.train.news.internal.development.SetResult.DamagedText;
 import org.parasift.train.news.internal.development.SpeedComparison;
 import org.parasift.train.news.internal.development.TrainingOverlap;
 
 /** Formats a comparison on the development sets for a terminal of 80 columns. */
 final class DevelopmentText {
+    private static final int MAX_DAMAGED_TEXTS = 3;
+    private static final int MAX_ID_CHARS = 48;
+
     private DevelopmentText() {}
 
     static String of(DevelopmentComparison comparison) {
         StringBuilder text = new StringBuilder();
         comparison.skipped().forEach(file -> text.append("skipped   " + file.file() + ": " + file.reason() + "\n"));
-        text.append('\n').append(row("Accuracy", "A", "B", "B - A", "95% CI by site", ""));
+        text.append('\n').append(row("Accuracy", "A", "B", "B - A", "95% CI", ""));
         comparison.sets().forEach(set -> text.append('\n').append(accuracy(set)));
         if (!comparison.speed().isEmpty()) {
             text.append('\n').append(row("Speed on one thread", "A", "B", "B / A", "80% of rounds", ""));
             comparison.speed().forEach(speed -> text.append(speed(speed)));
         }
-        return text.toString();
+        return text.append('\n').append(worse(comparison.worse())).toString();
     }
 
     private static String accuracy(SetResult set) {
         StringBuilder text = new StringBuilder(set.title() + " (" + set.file() + "): "
-                + Figures.count(set.articles(), "article") + ", " + Figures.count(set.sites(), "site") + "\n");
+                + Figures.count(set.articles(), "article")
+                + (set.unit().equals("article") ? "" : ", " + Figures.count(set.sites(), set.unit())) + "\n");
         TrainingOverlap overlap = set.overlap();
         if (overlap.isTrainingScore()) {
             text.append("  TRAINING SCORES: this set is in the training data of "
@@ -42,13 +49,57 @@ final class DevelopmentText {
             Difference difference = metric.difference();
             text.append(row(
                     "  " + metric.name(),
-                    format("%.4f", difference.a()),
-                    format("%.4f", difference.b()),
-                    format("%+.4f", difference.value()),
+                    value(metric, difference.a()),
+                    value(metric, difference.b()),
+                    change(metric, difference.value()),
                     interval(metric),
                     note(set.conclusion(metric))));
         }
+        set.damagedOnlyByB().stream().limit(MAX_DAMAGED_TEXTS).forEach(damaged -> text.append(damaged(damaged)));
         return text.toString();
+    }
+
+    /** Keeps the end of a long ID, which names the scraper. */
+    private static String damaged(DamagedText text) {
+        int excess = text.id().length() - MAX_ID_CHARS;
+        String id = excess > 0 ? "..." + text.id().substring(excess + 3) : text.id();
+        return String.format(Locale.ROOT, "    B keeps %.0f%%, A %.0f%% of %s\n", 100 * text.b(), 100 * text.a(), id);
+    }
+
+    private static String worse(List<Row> rows) {
+        if (rows.isEmpty()) {
+            return "B is worse on no row.\n";
+        }
+        StringBuilder text =
+                new StringBuilder(worseRow("B is worse on " + Figures.count(rows.size(), "row"), "A", "B", ""));
+        String heading = "";
+        for (Row row : rows) {
+            Metric metric = row.metric();
+            String group = (metric.measuresStoryLoss() ? "Story loss" : "Other rows")
+                    + (metric.significant() ? ", significant" : ", not significant");
+            if (!group.equals(heading)) {
+                heading = group;
+                text.append('\n').append(heading).append('\n');
+            }
+            text.append(worseRow(
+                    "  " + row.set().title() + ": " + metric.name(),
+                    value(metric, metric.difference().a()),
+                    value(metric, metric.difference().b()),
+                    row.set().overlap().isTrainingScore() ? note(SetResult.Conclusion.TRAINING_SCORE) : ""));
+        }
+        return text.toString();
+    }
+
+    private static String worseRow(String name, String a, String b, String note) {
+        return String.format(Locale.ROOT, "%-52s %7s %7s  %s", name, a, b, note).stripTrailing() + "\n";
+    }
+
+    private static String value(Metric metric, double value) {
+        return format(metric.kind() == Metric.Kind.DAMAGE ? "%.0f" : "%.4f", value);
+    }
+
+    private static String change(Metric metric, double value) {
+        return format(metric.kind() == Metric.Kind.DAMAGE ? "%+.0f" : "%+.4f", value);
     }
 
     private static String interval(Metric metric) {
@@ -56,7 +107,7 @@ final class DevelopmentText {
             return "too few sites";
         }
         Scores.Interval interval = metric.difference().interval();
-        return format("%+.4f", interval.low()) + " to " + format("%+.4f", interval.high());
+        return change(metric, interval.low()) + " to " + change(metric, interval.high());
     }
 
     private static String note(SetResult.Conclusion conclusion) {

@@ -3,13 +3,13 @@ package org.parasift.train.news.internal.development;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.internal.markup.HtmlText;
 
 /**
  * One side of a comparison. A text model is combined with the built-in markup model and vice versa, as it would be if it
@@ -24,13 +24,13 @@ public final class ComparedModel {
 
     private final Kind kind;
     private final byte[] file;
-    private final List<Map<String, String>> manifests;
+    private final Map<String, String> manifest;
     private final ParagraphClassifier classifier;
 
-    private ComparedModel(Kind kind, byte[] file, List<Map<String, String>> manifests) throws IOException {
+    private ComparedModel(Kind kind, byte[] file, Map<String, String> manifest) throws IOException {
         this.kind = kind;
         this.file = file;
-        this.manifests = manifests;
+        this.manifest = manifest;
         this.classifier = load();
     }
 
@@ -38,17 +38,14 @@ public final class ComparedModel {
     public static ComparedModel of(Model model) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         ModelFile.write(model, file);
-        return new ComparedModel(
-                Kind.TEXT,
-                file.toByteArray(),
-                List.of(model.manifest(), MarkupModel.builtIn().manifest()));
+        return new ComparedModel(Kind.TEXT, file.toByteArray(), model.manifest());
     }
 
     /** Prepares a markup model. The training data of the text model, which both sides then share, is not checked. */
     public static ComparedModel of(MarkupModel model) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         model.write(file);
-        return new ComparedModel(Kind.MARKUP, file.toByteArray(), List.of(model.manifest()));
+        return new ComparedModel(Kind.MARKUP, file.toByteArray(), model.manifest());
     }
 
     Kind kind() {
@@ -63,6 +60,11 @@ public final class ComparedModel {
         return ArticleCleaner.of(classifier);
     }
 
+    /** Returns what {@code clean --any-topic} leaves of the text in a JSON field. */
+    String clean(String field) {
+        return cleaner().anyTopic().clean(HtmlText.ofValue(field)).text();
+    }
+
     /** Deserializes a new copy of the model. */
     ParagraphClassifier load() throws IOException {
         ByteArrayInputStream in = new ByteArrayInputStream(file);
@@ -74,12 +76,21 @@ public final class ComparedModel {
     }
 
     /**
-     * Returns whether a manifest lists one of these files, given as SHA-256 hashes by name. The name is enough, because
-     * a file that was edited after training still has mostly the same texts.
+     * Returns whether the manifest lists one of these files, given as SHA-256 hashes by name. The name is enough,
+     * because a file that was edited after training still has mostly the same texts.
      */
     boolean listsAnyOf(Map<String, String> hashes) {
-        return manifests.stream()
-                .flatMap(manifest -> manifest.entrySet().stream())
+        return listsAnyOf(manifest, hashes);
+    }
+
+    /** Checks files of web pages, which a text model cleans together with the built-in markup model. */
+    boolean listsAnyPagesOf(Map<String, String> hashes) {
+        return listsAnyOf(hashes)
+                || (kind == Kind.TEXT && listsAnyOf(MarkupModel.builtIn().manifest(), hashes));
+    }
+
+    private static boolean listsAnyOf(Map<String, String> manifest, Map<String, String> hashes) {
+        return manifest.entrySet().stream()
                 .filter(entry -> entry.getKey().contains("sha256"))
                 .anyMatch(entry -> hashes.containsValue(entry.getValue())
                         || hashes.keySet().stream().anyMatch(name -> namesFile(entry.getKey(), name)));

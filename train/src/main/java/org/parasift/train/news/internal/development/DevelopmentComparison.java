@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.news.internal.development.ParagraphSet.Rows;
+import org.parasift.train.news.internal.development.StorySet.Layout;
 import org.parasift.train.news.internal.development.Workload.Input;
 import org.parasift.train.topic.TopicData;
 
@@ -17,25 +21,46 @@ import org.parasift.train.topic.TopicData;
  * The accuracy and speed of two models on the development sets of a data folder. The same models, data and seed give
  * the same accuracy.
  *
- * <p>Only the files listed in this class are opened. Never add a file that contains a test set: {@code
- * text-news.jsonl.xz} has the blind test, {@code topics/news-pool.jsonl.xz} the topic test set, and {@code
- * html/html-dev.jsonl.xz} the {@linkplain PageFolds#isHeldOut held-out pages}.
+ * <p>Only the files listed in this class are opened. Never add {@code text-news.jsonl.xz}, which has the blind test, or
+ * {@code topics/news-pool.jsonl.xz}, which has the topic test set. A set of web pages must skip the {@linkplain
+ * PageFolds#isHeldOut held-out pages}.
  *
  * @param skipped the files that are missing or have too few usable rows
  * @param notices what the readers skipped or guessed
  */
 public record DevelopmentComparison(
         List<SetResult> sets, List<SpeedComparison> speed, List<Skipped> skipped, Notices notices) {
+    private static final ParagraphSet FRESH =
+            new ParagraphSet("English articles", "fresh-articles.csv", Rows.UNLICENSED);
+    private static final ParagraphSet ENGLISH_SITES =
+            new ParagraphSet("English sites", "english-sites-labels.csv", Rows.ALL);
+    private static final ParagraphSet MORE_SITES =
+            new ParagraphSet("More sites", "languages/more-sites-labels.csv", Rows.ALL);
+    private static final String ENGLISH_ARTICLES = "english-sites.jsonl.xz";
+    private static final String MORE_ARTICLES = "languages/more-sites.jsonl.xz";
     private static final PageSet PAGES = new PageSet("HTML pages", "html/html-more.jsonl.xz");
 
     private static final Plan TEXT_MODELS = new Plan(
             List.of(
-                    new ParagraphSet("English articles", "fresh-articles.csv", Rows.UNLICENSED),
+                    FRESH,
+                    ENGLISH_SITES,
                     new ParagraphSet("English page text", "pages-eval.csv", Rows.ALL_BY_SOURCE),
                     new ParagraphSet("Other languages", "languages/sites-dev-labels.csv", Rows.ALL),
+                    MORE_SITES,
+                    new StorySet("Statements", "statements.jsonl.xz", "article", 1, List.of(Layout.values())),
+                    new StorySet(
+                            "Translated news", "languages/ntrex-dev.jsonl.xz", "document", 4, List.of(Layout.AS_FOUND)),
+                    new SplicedSet(ENGLISH_SITES, ENGLISH_ARTICLES),
+                    new SplicedSet(MORE_SITES, MORE_ARTICLES),
+                    new JoinedSet(FRESH),
+                    new JoinedSet(ENGLISH_SITES),
+                    new JoinedSet(MORE_SITES),
+                    new TemplateSet(ENGLISH_SITES, ENGLISH_ARTICLES),
+                    new TemplateSet(MORE_SITES, MORE_ARTICLES),
                     new TopicSet("Topic, English", TopicData.DEVELOPMENT),
                     new TopicSet("Topic, other languages", TopicData.MULTILINGUAL_DEVELOPMENT),
                     new ParagraphSet("Whole pages as text", "fresh-pages.csv", Rows.ALL),
+                    new ScrapedSet("Scraped texts", "html/scraped-dev.jsonl.xz", "html/html-dev.jsonl.xz", 2),
                     PAGES),
             List.of(
                     Workload.ofArticles("English", "articles-raw.jsonl.gz"),
@@ -49,6 +74,9 @@ public record DevelopmentComparison(
 
     /** A file of the data folder that was not used, and why. */
     public record Skipped(String file, String reason) {}
+
+    /** A metric with its set. */
+    public record Row(SetResult set, Metric metric) {}
 
     /** What to measure for one kind of model. */
     private record Plan(List<DevelopmentSet> sets, List<Workload> workloads) {}
@@ -69,23 +97,42 @@ public record DevelopmentComparison(
             throws IOException {
         Plan plan = models.a().kind() == ComparedModel.Kind.MARKUP ? MARKUP_MODELS : TEXT_MODELS;
         List<SetResult> results = new ArrayList<>();
-        List<Skipped> skipped = new ArrayList<>();
+        Set<Skipped> skipped = new LinkedHashSet<>();
         Notices notices = new Notices();
         for (DevelopmentSet set : plan.sets) {
-            if (Files.notExists(folder.resolve(set.file()))) {
-                skipped.add(new Skipped(set.file(), MISSING));
-                continue;
+            List<String> missing = set.files().stream()
+                    .filter(file -> Files.notExists(folder.resolve(file)))
+                    .toList();
+            missing.forEach(file -> skipped.add(new Skipped(file, MISSING)));
+            if (missing.isEmpty()) {
+                progress.accept("scoring   " + set.files().get(0));
+                List<SetResult> own = set.compare(folder, models, seed, notices);
+                results.addAll(own);
+                if (own.isEmpty()) {
+                    skipped.add(new Skipped(set.files().get(0), TOO_FEW));
+                }
             }
-            progress.accept("scoring   " + set.file());
-            set.compare(folder, models, seed, notices)
-                    .ifPresentOrElse(results::add, () -> skipped.add(new Skipped(set.file(), TOO_FEW)));
         }
         if (results.isEmpty()) {
-            String files = plan.sets.stream().map(DevelopmentSet::file).collect(Collectors.joining(", "));
+            String files =
+                    plan.sets.stream().map(set -> set.files().get(0)).distinct().collect(Collectors.joining(", "));
             throw new InputException(folder.toString(), 0, "no usable development set", "one of " + files);
         }
         List<SpeedComparison> speed = time(plan.workloads, folder, models, skipped::add, progress);
-        return new DevelopmentComparison(results, speed, skipped, notices);
+        return new DevelopmentComparison(results, speed, List.copyOf(skipped), notices);
+    }
+
+    /**
+     * Returns the rows on which B cleans worse than A: story loss first, and within each half the significant
+     * differences first. Baselines and timings are not included.
+     */
+    public List<Row> worse() {
+        return sets.stream()
+                .flatMap(set -> set.metrics().stream().map(metric -> new Row(set, metric)))
+                .filter(row -> row.metric.isWorse() && row.metric.kind() != Metric.Kind.BASELINE)
+                .sorted(Comparator.comparing((Row row) -> !row.metric.measuresStoryLoss())
+                        .thenComparing(row -> !row.metric.significant()))
+                .toList();
     }
 
     /** Returns the throughput on each workload, then the load time with the first article that was found. */

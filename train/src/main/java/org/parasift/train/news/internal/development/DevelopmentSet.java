@@ -2,19 +2,19 @@ package org.parasift.train.news.internal.development;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 import org.parasift.train.io.Notices;
 
-/** A labelled file on which experiments may be scored. */
+/** Data on which experiments may be scored. */
 interface DevelopmentSet {
-    /** Returns the only file that the set reads, relative to the data folder. */
-    String file();
+    /** Returns the only files that the set reads, relative to the data folder. The first one names the set. */
+    List<String> files();
 
     /**
      * Scores both models.
      *
      * @param notices receives what the reader skipped or guessed
-     * @return the result, or empty if the file has too few usable rows for the metrics
+     * @return one result for each form of the data, or none if it has too few usable rows for the metrics
      */
-    Optional<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException;
+    List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException;
 }

@@ -1,34 +1,40 @@
 package org.parasift.train.news.internal.development;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.PairedComparison.Difference;
-import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.statistics.Bootstrap;
 import org.parasift.train.internal.statistics.PermutationTest;
 
 /**
- * A metric of both models on one set. Higher values are better.
+ * A metric of both models on one set.
  *
  * @param difference the values, and the 95% interval of their difference from a paired bootstrap over sites
- * @param sites the number of sites that were resampled
+ * @param sites the number of sites, or other units, that were resampled
  * @param significant whether the sample shows that the models differ
  */
-public record Metric(String name, Difference difference, int sites, boolean significant) {
-    private static final int ROUNDS = 2000;
-    private static final double SIGNIFICANCE_LEVEL = 0.05;
+public record Metric(String name, Kind kind, Difference difference, int sites, boolean significant) {
+    /** Smaller differences are rounding errors. */
+    static final double SAME = 1e-9;
 
-    /** The scores of both models for one row, article or page, and the number of its site. */
-    record Observation(int site, double a, double b) {}
+    /** Lists what a metric can measure. Higher values are better, except for {@link #DAMAGE}. */
+    public enum Kind {
+        /** The fraction of story that is kept. */
+        STORY,
+        /** A number of texts or places where story is lost. */
+        DAMAGE,
+        /** Any other quality of cleaning. */
+        OTHER,
+        /** A result of a rule that {@code clean} does not use. */
+        BASELINE
+    }
 
-    /** The number and the summed scores of one site's observations. */
-    private record Site(int count, double a, double b) {
-        double lead() {
-            return b - a;
+    /** A part of a whole, such as the kept characters of a line. */
+    record Fraction(double part, double whole) {
+        static Fraction sum(List<Fraction> fractions) {
+            return new Fraction(
+                    fractions.stream().mapToDouble(Fraction::part).sum(),
+                    fractions.stream().mapToDouble(Fraction::whole).sum());
         }
     }
 
@@ -37,9 +43,19 @@ public record Metric(String name, Difference difference, int sites, boolean sign
         return sites >= PermutationTest.MIN_UNITS;
     }
 
+    /** Returns whether a worse value means that more story is lost. */
+    public boolean measuresStoryLoss() {
+        return kind == Kind.STORY || kind == Kind.DAMAGE;
+    }
+
+    /** Returns whether B has the worse value, significantly or not. */
+    boolean isWorse() {
+        return kind == Kind.DAMAGE ? difference.value() > SAME : difference.value() < -SAME;
+    }
+
     /** Returns the F1 of a comparison, which is significant exactly if {@code compare} would say so. */
     static Metric f1(String name, PairedComparison comparison) {
-        return new Metric(name, comparison.f1(), comparison.units().all(), comparison.isClear());
+        return new Metric(name, Kind.OTHER, comparison.f1(), comparison.units().all(), comparison.isClear());
     }
 
     /**
@@ -49,56 +65,47 @@ public record Metric(String name, Difference difference, int sites, boolean sign
     static Metric averagePrecision(PairedComparison comparison) {
         Difference difference = comparison.averagePrecision();
         int sites = comparison.units().all();
-        return new Metric(
-                "average precision", difference, sites, sites >= PermutationTest.MIN_UNITS && difference.clear());
+        boolean significant = sites >= PermutationTest.MIN_UNITS && difference.clear();
+        return new Metric("average precision", Kind.OTHER, difference, sites, significant);
     }
 
-    /** Compares the means of one or more observations, with the same tests as {@link PairedComparison}. */
-    static Metric mean(String name, List<Observation> observations, long seed) {
-        return ofSites(name, sites(observations), seed);
+    /** Compares the means of the observations. */
+    static Metric mean(String name, Kind kind, List<Observation<Double>> observations, long seed) {
+        List<Observation<Fraction>> fractions = observations.stream()
+                .map(one -> one.map(value -> new Fraction(value, 1)))
+                .toList();
+        return fraction(name, kind, fractions, seed);
     }
 
     /** Compares the means like {@link #mean}, but gives every site the same weight. */
-    static Metric meanOfSites(String name, List<Observation> observations, long seed) {
-        List<Site> means = sites(observations).stream()
-                .map(site -> new Site(1, site.a / site.count, site.b / site.count))
-                .toList();
-        return ofSites(name, means, seed);
+    static Metric meanOfSites(String name, Kind kind, List<Observation<Double>> observations, long seed) {
+        List<Observation<Double>> means = Observation.bySite(
+                observations,
+                own -> own.stream().mapToDouble(value -> value).average().orElseThrow());
+        return mean(name, kind, means, seed);
     }
 
-    private static List<Site> sites(List<Observation> observations) {
-        Map<Integer, Site> sites = new TreeMap<>();
-        for (Observation observation : observations) {
-            sites.merge(
-                    observation.site,
-                    new Site(1, observation.a, observation.b),
-                    (sum, next) -> new Site(sum.count + next.count, sum.a + next.a, sum.b + next.b));
-        }
-        return List.copyOf(sites.values());
+    /** Compares the sum of the parts divided by the sum of the wholes, which is 1 if there is nothing to count. */
+    static Metric fraction(String name, Kind kind, List<Observation<Fraction>> observations, long seed) {
+        return new PairedStatistic<>(Observation.bySite(observations, Fraction::sum), (sites, weights) -> {
+                    double whole = sum(sites, Fraction::whole, weights);
+                    return whole == 0 ? 1 : sum(sites, Fraction::part, weights) / whole;
+                })
+                .compare(name, kind, seed);
     }
 
-    private static Metric ofSites(String name, List<Site> sites, long seed) {
-        Bootstrap bootstrap = new Bootstrap(sites.size(), ROUNDS, seed, draws -> {
-            double lead = sum(sites, Site::lead, site -> draws[site]);
-            return new double[] {lead / sum(sites, Site::count, site -> draws[site])};
-        });
-        double count = sum(sites, Site::count, site -> 1);
-        Difference difference = new Difference(
-                sum(sites, Site::a, site -> 1) / count,
-                sum(sites, Site::b, site -> 1) / count,
-                new Scores.Interval(bootstrap.low(0), bootstrap.high(0)));
-        // Swapping the models on a site reverses the sign of its lead.
-        double p = PermutationTest.probability(
-                sites.size(), seed, swapped -> sum(sites, Site::lead, site -> 1 - 2 * swapped[site]));
-        long differing = sites.stream().filter(site -> site.lead() != 0).count();
-        boolean significant = differing >= PermutationTest.MIN_UNITS && difference.clear() && p < SIGNIFICANCE_LEVEL;
-        return new Metric(name, difference, sites.size(), significant);
+    /** Compares the totals of a count of damage. */
+    static <T> Metric damage(String name, List<Observation<T>> observations, ToDoubleFunction<T> count, long seed) {
+        List<Observation<Double>> totals = Observation.bySite(
+                observations, own -> own.stream().mapToDouble(count).sum());
+        return new PairedStatistic<>(totals, (sites, weights) -> sum(sites, total -> total, weights))
+                .compare(name, Kind.DAMAGE, seed);
     }
 
-    private static double sum(List<Site> sites, ToDoubleFunction<Site> value, IntToDoubleFunction weight) {
+    private static <T> double sum(List<T> sites, ToDoubleFunction<T> value, double[] weights) {
         double sum = 0;
         for (int site = 0; site < sites.size(); site++) {
-            sum += weight.applyAsDouble(site) * value.applyAsDouble(sites.get(site));
+            sum += weights[site] * value.applyAsDouble(sites.get(site));
         }
         return sum;
     }

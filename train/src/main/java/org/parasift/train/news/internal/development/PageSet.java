@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -15,7 +14,7 @@ import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.corpus.Hashes;
 import org.parasift.train.io.Notices;
 import org.parasift.train.markup.LabelledPage;
-import org.parasift.train.news.internal.development.Metric.Observation;
+import org.parasift.train.news.internal.development.Metric.Kind;
 
 /** Web pages with their article text, which measure extraction from HTML with the topic filter off. */
 record PageSet(String title, String file) implements DevelopmentSet {
@@ -25,29 +24,40 @@ record PageSet(String title, String file) implements DevelopmentSet {
     private record Scored(String site, PageScore a, PageScore b) {}
 
     @Override
-    public Optional<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<String> files() {
+        return List.of(file);
+    }
+
+    @Override
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
         Path path = folder.resolve(file);
         ArticleCleaner a = models.a().cleaner().anyTopic();
         ArticleCleaner b = models.b().cleaner().anyTopic();
         List<Scored> pages =
                 read(path).parallel().map(page -> score(page, a, b)).toList();
         if (pages.isEmpty()) {
-            return Optional.empty();
+            return List.of();
         }
         List<String> sites = pages.stream().map(Scored::site).distinct().toList();
         List<Metric> metrics = List.of(
                 Metric.mean(
                         "word 4-gram F1",
+                        Kind.OTHER,
                         observe(pages, sites, page -> page.forgiving().f1()),
                         seed),
                 Metric.mean(
                         "word 4-gram recall",
+                        Kind.STORY,
                         observe(pages, sites, page -> page.forgiving().recall()),
                         seed),
-                Metric.mean("half the story kept", observe(pages, sites, page -> page.losesHalf() ? 0 : 1), seed));
+                Metric.mean(
+                        "half the story kept",
+                        Kind.STORY,
+                        observe(pages, sites, page -> page.losesHalf() ? 0 : 1),
+                        seed));
         Map<String, String> hash = Map.of(String.valueOf(path.getFileName()), Hashes.sha256(Files.readAllBytes(path)));
-        return Optional.of(
-                new SetResult(title, file, pages.size(), sites.size(), TrainingOverlap.ofFile(hash, models), metrics));
+        return List.of(
+                new SetResult(title, file, pages.size(), sites.size(), TrainingOverlap.ofPages(hash, models), metrics));
     }
 
     /** Returns the pages that may be scored. Each is parsed when the stream reaches it. */
@@ -78,10 +88,10 @@ record PageSet(String title, String file) implements DevelopmentSet {
         return new Scored(page.site(), scoreA, textA.equals(textB) ? scoreA : PageScore.of(page, textB));
     }
 
-    private static List<Observation> observe(
+    private static List<Observation<Double>> observe(
             List<Scored> pages, List<String> sites, ToDoubleFunction<PageScore> value) {
         return pages.stream()
-                .map(page -> new Observation(
+                .map(page -> new Observation<>(
                         sites.indexOf(page.site), value.applyAsDouble(page.a), value.applyAsDouble(page.b)))
                 .toList();
     }

@@ -6,7 +6,6 @@ import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.NewsData;
-import org.parasift.train.news.internal.development.Metric.Observation;
 
 /** The decisions of both models for the same rows, as the labels {@code on-topic} (kept) and {@code spam} (dropped). */
 record PairedPredictions(List<Prediction> a, List<Prediction> b, SamplingUnits sites) {
@@ -15,11 +14,11 @@ record PairedPredictions(List<Prediction> a, List<Prediction> b, SamplingUnits s
     }
 
     /** Scores each row that has a label with 1 if the prediction is correct, so that the mean is the label's recall. */
-    List<Observation> hits(String label) {
-        List<Observation> hits = new ArrayList<>();
+    List<Observation<Double>> hits(String label) {
+        List<Observation<Double>> hits = new ArrayList<>();
         for (int row = 0; row < a.size(); row++) {
             if (a.get(row).example().label().equals(label)) {
-                hits.add(new Observation(sites.of(a.get(row).example()), hit(a.get(row)), hit(b.get(row))));
+                hits.add(new Observation<>(sites.of(a.get(row).example()), hit(a.get(row)), hit(b.get(row))));
             }
         }
         return hits;

@@ -5,15 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
-import org.parasift.train.eval.PairedComparison;
-import org.parasift.train.eval.Prediction;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.Site;
 import org.parasift.train.news.NewsData;
@@ -31,7 +27,23 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
     }
 
     @Override
-    public Optional<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<String> files() {
+        return List.of(file);
+    }
+
+    @Override
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+        return unseen(folder, models, notices).stream()
+                .map(unseen -> unseen.result(title, file, LineMetrics.of(unseen, models, seed)))
+                .toList();
+    }
+
+    /** Reads the rows for a set that is derived from this one, which has already reported the reader's notices. */
+    Optional<UnseenRows> unseen(Path folder, ModelPair models) throws IOException {
+        return unseen(folder, models, new Notices());
+    }
+
+    private Optional<UnseenRows> unseen(Path folder, ModelPair models, Notices notices) throws IOException {
         Corpus all = read(folder.resolve(file));
         notices.addAll(all.notices());
         all.requireArticles();
@@ -39,20 +51,7 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
         TrainingOverlap overlap = rows == Rows.UNLICENSED
                 ? TrainingOverlap.ofSkippedRows(all, models)
                 : TrainingOverlap.ofWholeFile(all, models);
-        Corpus corpus = all.without(Set.copyOf(overlap.excluded()));
-        if (!corpus.labels().equals(NewsData.LABELS)) {
-            return Optional.empty();
-        }
-        PairedPredictions predictions =
-                new PairedPredictions(decisions(models.a(), corpus), decisions(models.b(), corpus), Sites.of(corpus));
-        PairedComparison comparison = predictions.compare(seed);
-        List<Metric> metrics = List.of(
-                Metric.f1("spam F1", comparison),
-                Metric.mean("on-topic recall", predictions.hits(NewsData.ON_TOPIC), seed),
-                Metric.meanOfSites("spam recall per site", predictions.hits(NewsData.SPAM), seed),
-                Metric.averagePrecision(comparison));
-        return Optional.of(new SetResult(
-                title, file, comparison.articles(), comparison.units().all(), overlap, metrics));
+        return UnseenRows.of(all, overlap);
     }
 
     private Corpus read(Path path) throws IOException {
@@ -93,9 +92,5 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
 
     private static CsvColumns columns(String kind, String site) {
         return new CsvColumns("article", "paragraph", "label", "text", kind, "sure", site);
-    }
-
-    private static List<Prediction> decisions(ComparedModel model, Corpus corpus) {
-        return Evaluation.decisions(model.classifier().anyTopic(), NewsData.LABELS, corpus.counted());
     }
 }

@@ -7,10 +7,22 @@ import java.util.List;
  *
  * @param file the set's path in the data folder
  * @param articles the number of articles or pages that were scored
- * @param sites the number of their sites; in text sets, sites that share a near-duplicate article count as one
+ * @param unit what is resampled: {@code site}, or {@code article} or {@code document} if the set has no sites
+ * @param sites the number of those units; in tables of labelled rows, sites that share a near-duplicate count as one
+ * @param damagedOnlyByB the texts that B damages and A does not, the worst first; empty unless the set counts damage
  */
 public record SetResult(
-        String title, String file, int articles, int sites, TrainingOverlap overlap, List<Metric> metrics) {
+        String title,
+        String file,
+        int articles,
+        String unit,
+        int sites,
+        TrainingOverlap overlap,
+        List<Metric> metrics,
+        List<DamagedText> damagedOnlyByB) {
+    /** A text, with the fraction of its story that each model keeps. */
+    public record DamagedText(String id, double a, double b) {}
+
     /** Lists the conclusions about a metric. */
     public enum Conclusion {
         B_BETTER,
@@ -22,6 +34,12 @@ public record SetResult(
 
     public SetResult {
         metrics = List.copyOf(metrics);
+        damagedOnlyByB = List.copyOf(damagedOnlyByB);
+    }
+
+    /** Creates a result whose units are sites. */
+    SetResult(String title, String file, int articles, int sites, TrainingOverlap overlap, List<Metric> metrics) {
+        this(title, file, articles, "site", sites, overlap, metrics, List.of());
     }
 
     /** Returns what one of the metrics shows. */
@@ -32,6 +50,6 @@ public record SetResult(
         if (!metric.significant()) {
             return Conclusion.UNDECIDED;
         }
-        return metric.difference().value() > 0 ? Conclusion.B_BETTER : Conclusion.B_WORSE;
+        return metric.isWorse() ? Conclusion.B_WORSE : Conclusion.B_BETTER;
     }
 }

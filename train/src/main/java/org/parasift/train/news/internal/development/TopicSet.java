@@ -3,8 +3,6 @@ package org.parasift.train.news.internal.development;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.text.Article;
@@ -13,10 +11,10 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.io.Notices;
 import org.parasift.train.news.NewsData;
+import org.parasift.train.news.internal.development.Metric.Kind;
 import org.parasift.train.topic.TopicArticle;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicLabel;
@@ -27,22 +25,25 @@ import org.parasift.train.topic.TopicLabel;
  */
 record TopicSet(String title, String file) implements DevelopmentSet {
     @Override
-    public Optional<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<String> files() {
+        return List.of(file);
+    }
+
+    @Override
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
         Corpus all = read(folder.resolve(file));
-        TrainingOverlap overlap = TrainingOverlap.ofWholeFile(all, models);
-        Corpus corpus = all.without(Set.copyOf(overlap.excluded()));
-        if (!corpus.labels().equals(NewsData.LABELS)) {
-            return Optional.empty();
-        }
-        PairedPredictions predictions =
-                new PairedPredictions(decisions(models.a(), corpus), decisions(models.b(), corpus), Sites.of(corpus));
-        PairedComparison comparison = predictions.compare(seed);
-        List<Metric> metrics = List.of(
-                Metric.mean("off-topic dropped", predictions.hits(NewsData.SPAM), seed),
-                Metric.mean("geopolitics kept", predictions.hits(NewsData.ON_TOPIC), seed),
-                Metric.averagePrecision(comparison));
-        return Optional.of(
-                new SetResult(title, file, comparison.rows(), comparison.units().all(), overlap, metrics));
+        return UnseenRows.of(all, TrainingOverlap.ofWholeFile(all, models)).stream()
+                .map(rows -> rows.result(title, file, metrics(rows, models, seed)))
+                .toList();
+    }
+
+    private static List<Metric> metrics(UnseenRows rows, ModelPair models, long seed) {
+        PairedPredictions predictions = new PairedPredictions(
+                decisions(models.a(), rows.corpus()), decisions(models.b(), rows.corpus()), rows.sites());
+        return List.of(
+                Metric.mean("off-topic dropped", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
+                Metric.mean("geopolitics kept", Kind.STORY, predictions.hits(NewsData.ON_TOPIC), seed),
+                Metric.averagePrecision(predictions.compare(seed)));
     }
 
     private static Corpus read(Path path) throws IOException {

@@ -25,6 +25,11 @@ public record TrainingOverlap(List<String> trainedOn, List<String> excluded) {
         return new TrainingOverlap(models.namesOf(model -> model.listsAnyOf(hashes)), List.of());
     }
 
+    /** Checks a file of web pages, on which the markup model may have been trained too. */
+    static TrainingOverlap ofPages(Map<String, String> hashes, ModelPair models) {
+        return new TrainingOverlap(models.namesOf(model -> model.listsAnyPagesOf(hashes)), List.of());
+    }
+
     /** Checks a corpus that holds a whole file: first the file, then each article. */
     static TrainingOverlap ofWholeFile(Corpus corpus, ModelPair models) {
         TrainingOverlap file = ofFile(corpus.hashes(), models);

@@ -1,9 +1,10 @@
 /**
  * Compares two versions of the built-in model on its development sets. Not public API.
  *
- * <p>Start with {@link DevelopmentComparison}, which lists the sets. Each {@link DevelopmentSet} returns a {@link
- * SetResult} with its {@link Metric}s, {@link TrainingOverlap} finds the data that a model has seen, and {@link
- * SpeedComparison} times the models. The HTML benchmark shares {@link PageFolds} and {@link PageScore}.
+ * <p>Start with {@link DevelopmentComparison}, which lists the sets. Each {@link DevelopmentSet} returns {@link
+ * SetResult}s with {@link Metric}s, whose differences {@link PairedStatistic} tests. {@link TrainingOverlap} finds the
+ * data that a model has seen, and {@link SpeedComparison} times the models. The benchmarks share {@link PageFolds},
+ * {@link PageScore} and the package {@code measures}.
  */
 @NullMarked
 package org.parasift.train.news.internal.development;

@@ -10,24 +10,25 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.news.internal.development.Metric.Observation;
+import org.parasift.train.news.internal.development.Metric.Kind;
 
 class MetricTest {
     /** Returns 20 sites of equal size. Only B is correct on the first {@code improved}, and both on the others. */
-    private static List<Observation> sites(int improved, int rows) {
+    private static List<Observation<Double>> sites(int improved, int rows) {
         return IntStream.range(0, 20)
-                .mapToObj(site -> new Observation(site, site < improved ? 0 : 1, 1))
+                .mapToObj(site -> new Observation<>(site, site < improved ? 0.0 : 1.0, 1.0))
                 .flatMap(observation -> Collections.nCopies(rows, observation).stream())
                 .toList();
     }
 
     @Test
     void meanCountsRowsAndMeanOfSitesCountsSites() {
-        List<Observation> observations = new ArrayList<>(Collections.nCopies(9, new Observation(0, 1, 0)));
-        observations.add(new Observation(1, 0, 1));
+        List<Observation<Double>> observations =
+                new ArrayList<>(Collections.nCopies(9, new Observation<>(0, 1.0, 0.0)));
+        observations.add(new Observation<>(1, 0.0, 1.0));
 
-        Metric rows = Metric.mean("recall", observations, 1);
-        Metric sites = Metric.meanOfSites("recall", observations, 1);
+        Metric rows = Metric.mean("recall", Kind.STORY, observations, 1);
+        Metric sites = Metric.meanOfSites("recall", Kind.STORY, observations, 1);
 
         assertThat(List.of(rows.difference().a(), rows.difference().b())).containsExactly(0.9, 0.1);
         assertThat(List.of(sites.difference().a(), sites.difference().b())).containsExactly(0.5, 0.5);
@@ -37,9 +38,10 @@ class MetricTest {
     @Test
     void moreRowsFromTheSameSitesDoNotNarrowTheInterval() {
         Scores.Interval few =
-                Metric.mean("recall", sites(10, 1), 1).difference().interval();
-        Scores.Interval many =
-                Metric.mean("recall", sites(10, 100), 1).difference().interval();
+                Metric.mean("recall", Kind.STORY, sites(10, 1), 1).difference().interval();
+        Scores.Interval many = Metric.mean("recall", Kind.STORY, sites(10, 100), 1)
+                .difference()
+                .interval();
 
         assertThat(many).isEqualTo(few);
         // The central 95% of a binomial distribution with n = 20 and p = 0.5 is 6 to 14.
@@ -49,11 +51,30 @@ class MetricTest {
 
     @Test
     void aGainOnFiveSitesIsNotSignificantAlthoughItsIntervalExcludesZero() {
-        Metric five = Metric.mean("recall", sites(5, 100), 1);
+        Metric five = Metric.mean("recall", Kind.STORY, sites(5, 100), 1);
 
         assertThat(five.difference().clear()).isTrue();
         assertThat(five.significant()).isFalse();
-        assertThat(Metric.mean("recall", sites(8, 100), 1).significant()).isTrue();
+        assertThat(Metric.mean("recall", Kind.STORY, sites(8, 100), 1).significant())
+                .isTrue();
+    }
+
+    @Test
+    void moreDamageIsWorse() {
+        Metric damage = Metric.damage("damaged", sites(8, 2), count -> count, 1);
+
+        assertThat(List.of(damage.difference().a(), damage.difference().b())).containsExactly(24.0, 40.0);
+        assertThat(damage.significant()).isTrue();
+        assertThat(damage.isWorse()).isTrue();
+        assertThat(Metric.mean("recall", Kind.STORY, sites(8, 2), 1).isWorse()).isFalse();
+    }
+
+    @Test
+    void aMeanOfNothingDecidesNothing() {
+        Metric empty = Metric.mean("recall", Kind.STORY, List.of(), 1);
+
+        assertThat(List.of(empty.hasInterval(), empty.significant(), empty.isWorse()))
+                .containsOnly(false);
     }
 
     @Test
@@ -61,12 +82,13 @@ class MetricTest {
         Random random = new Random(1);
         int significant = 0;
         for (int trial = 0; trial < 200; trial++) {
-            List<Observation> observations = new ArrayList<>();
+            List<Observation<Double>> observations = new ArrayList<>();
             for (int site = 0; site < 20; site++) {
-                Observation shared = new Observation(site, random.nextDouble(), random.nextDouble());
+                Observation<Double> shared = new Observation<>(site, random.nextDouble(), random.nextDouble());
                 observations.addAll(Collections.nCopies(1 + random.nextInt(30), shared));
             }
-            significant += Metric.mean("recall", observations, trial).significant() ? 1 : 0;
+            significant +=
+                    Metric.mean("recall", Kind.STORY, observations, trial).significant() ? 1 : 0;
         }
         // 5% of 200 trials, plus two standard deviations
         assertThat(significant).isLessThanOrEqualTo(16);

@@ -1,0 +1,55 @@
+package org.parasift.train.news.internal.development;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.parasift.token.Tokenizer;
+import org.parasift.train.news.internal.development.SetResult.DamagedText;
+import org.parasift.train.news.internal.measures.Retention;
+import org.parasift.train.news.internal.measures.StoryCounter.Counts;
+
+/** What both models keep of some texts, with the topic filter off. */
+record CleanedTexts(List<Text> texts) {
+    /** A text with the name of its site or other sampling unit. */
+    record Text(String id, String unit, Retention a, Retention b) {
+        /** Cleans a text with both models, and compares the counts of the results with {@code before}. */
+        static Text clean(
+                String id, String unit, String text, Counts before, Function<String, Counts> count, ModelPair models) {
+            String textA = models.a().clean(text);
+            String textB = models.b().clean(text);
+            Retention a = new Retention(before, count.apply(textA));
+            return new Text(id, unit, a, textA.equals(textB) ? a : new Retention(before, count.apply(textB)));
+        }
+    }
+
+    /** Returns whether a key is in a fixed sample of about one in {@code step} keys. */
+    static boolean isSampled(String key, int step) {
+        return Math.floorMod(Tokenizer.hash(key), step) == 0;
+    }
+
+    List<Observation<Retention>> observations() {
+        Map<String, Integer> numbers = new HashMap<>();
+        texts.forEach(text -> numbers.putIfAbsent(text.unit, numbers.size()));
+        return texts.stream()
+                .map(text -> new Observation<>(numbers.getOrDefault(text.unit, 0), text.a, text.b))
+                .toList();
+    }
+
+    /** Adds the numbers of damaged and ruined texts to a set's own metrics. */
+    SetResult result(String title, String file, String unit, TrainingOverlap overlap, List<Metric> own, long seed) {
+        List<Observation<Retention>> observations = observations();
+        Metric damaged = Metric.damage("damaged texts", observations, text -> text.isDamaged() ? 1 : 0, seed);
+        Metric ruined = Metric.damage("ruined texts", observations, text -> text.isRuined() ? 1 : 0, seed);
+        List<DamagedText> onlyB = texts.stream()
+                .filter(text -> text.b.isDamaged() && !text.a.isDamaged())
+                .map(text -> new DamagedText(text.id, text.a.storyKept(), text.b.storyKept()))
+                .sorted(Comparator.comparingDouble(DamagedText::b))
+                .toList();
+        List<Metric> metrics =
+                Stream.concat(own.stream(), Stream.of(damaged, ruined)).toList();
+        return new SetResult(title, file, texts.size(), unit, damaged.sites(), overlap, metrics, onlyB);
+    }
+}

@@ -1,0 +1,80 @@
+package org.parasift.train.news.internal.development;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.parasift.train.io.Notices;
+import org.parasift.train.news.internal.development.Metric.Kind;
+import org.parasift.train.news.internal.measures.LabelledSite;
+import org.parasift.train.news.internal.measures.RemovalCounts;
+import org.parasift.train.news.internal.measures.SiteRemovals;
+
+/**
+ * Labelled lines and more articles of their sites, from which each model learns its own templates. A second result
+ * shows the simple rule that the templates should match.
+ *
+ * @param file the JSONL file with all articles, including the labelled ones
+ */
+record TemplateSet(ParagraphSet source, String file) implements DevelopmentSet {
+    @Override
+    public List<String> files() {
+        return List.of(file, source.file());
+    }
+
+    @Override
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+        Optional<UnseenRows> unseen = source.unseen(folder, models);
+        if (unseen.isEmpty()
+                || !models.namesOf(model -> !model.classifier().model().supportsTemplates())
+                        .isEmpty()) {
+            return List.of();
+        }
+        TrainingOverlap overlap = unseen.get().overlap();
+        int articles = unseen.get().articles().size();
+        List<LabelledSite> sites = read(folder, Set.copyOf(overlap.excluded()));
+        SiteRemovals a = new SiteRemovals(sites, models.a().classifier());
+        SiteRemovals b = new SiteRemovals(sites, models.b().classifier());
+        List<Metric> templates = metrics(a.withTemplates(), b.withTemplates(), Kind.OTHER, Kind.STORY, seed);
+        List<Metric> rule = metrics(a.withCountingRule(), b.withCountingRule(), Kind.BASELINE, Kind.BASELINE, seed);
+        return List.of(
+                new SetResult(source.title() + ", templates", file, articles, sites.size(), overlap, templates),
+                new SetResult(source.title() + ", simple rule", file, articles, sites.size(), overlap, rule));
+    }
+
+    /** Excluded articles lose their labels, but still supply recurring lines. */
+    private List<LabelledSite> read(Path folder, Set<String> excluded) throws IOException {
+        List<Path> labels = List.of(folder.resolve(source.file()));
+        return LabelledSite.read(folder, List.of(file), labels, Integer.MAX_VALUE, new HashMap<>()).stream()
+                .map(site -> new LabelledSite(
+                        site.name(),
+                        site.articles(),
+                        site.labels().stream()
+                                .filter(label -> !excluded.contains(
+                                        label.article().article().id()))
+                                .toList()))
+                .filter(site -> !site.labels().isEmpty())
+                .toList();
+    }
+
+    private static List<Metric> metrics(
+            List<RemovalCounts> a, List<RemovalCounts> b, Kind spam, Kind story, long seed) {
+        List<Observation<RemovalCounts>> sites = IntStream.range(0, a.size())
+                .mapToObj(site -> new Observation<>(site, a.get(site), b.get(site)))
+                .toList();
+        return List.of(
+                pooled(sites, RemovalCounts::f1).compare("spam F1", spam, seed),
+                Metric.mean("spam F1 per site", spam, LineMetrics.f1OfSitesWithSpam(sites), seed),
+                pooled(sites, RemovalCounts::storyLinesKept).compare("on-topic recall", story, seed));
+    }
+
+    private static PairedStatistic<RemovalCounts> pooled(
+            List<Observation<RemovalCounts>> sites, ToDoubleFunction<RemovalCounts> value) {
+        return new PairedStatistic<>(
+                sites, (counts, weights) -> value.applyAsDouble(RemovalCounts.sum(counts, weights)));
+    }
+}
