@@ -21,9 +21,7 @@ import org.parasift.train.news.internal.development.Workload.Input;
  */
 public record SpeedComparison(
         String title, String file, String unit, double a, double b, double ratio, double low, double high) {
-    /** A few are enough, because scoring the sets has already run the same code. */
-    private static final int WARM_UP_ROUNDS = 4;
-
+    private static final int WARM_UP_ROUNDS = 20;
     private static final int ROUNDS = 20;
     private static final int LOAD_WARM_UP_ROUNDS = 2;
     private static final int LOAD_ROUNDS = 10;
