@@ -423,10 +423,11 @@ class CompareDevelopmentTest {
         return file;
     }
 
-    /** Returns the strong model with probabilities near 0.5, and a drop threshold that they do not reach. */
+    /** Returns the strong model with probabilities of at most 0.8 and a drop threshold of 1. */
     private Path keepingAll() throws IOException {
         Path file = data.resolve("keeping.psm");
-        Model doubting = ModelFile.read(strong).with(new Calibration.Platt(0.01, 0));
+        Calibration doubt = new Calibration.Isotonic(List.of(0.0, 1.0), List.of(0.2, 0.8));
+        Model doubting = ModelFile.read(strong).with(doubt).withGolden(List.of());
         ModelFile.write(doubting.with(new DecisionPolicy("spam", 1, 1)), file);
         return file;
     }
