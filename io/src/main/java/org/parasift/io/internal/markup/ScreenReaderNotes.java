@@ -46,10 +46,14 @@ final class ScreenReaderNotes {
 
     private ScreenReaderNotes() {}
 
-    /** Returns whether an element with this style attribute is a note on a line that has other text. */
+    /**
+     * Returns whether an element with this style attribute is a note on a line that has other text. Mere punctuation is no
+     * note: it separates words that only their style sets apart, such as a kicker and its headline.
+     */
     static boolean interruptsLine(Element element, String style) {
         return isNote(element, style)
-                && (hasTextBeside(element, Node::previousSibling) || hasTextBeside(element, Node::nextSibling));
+                && (hasTextBeside(element, Node::previousSibling) || hasTextBeside(element, Node::nextSibling))
+                && element.wholeText().codePoints().anyMatch(Character::isLetterOrDigit);
     }
 
     private static boolean isNote(Element element, String style) {
