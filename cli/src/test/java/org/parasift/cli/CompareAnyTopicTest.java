@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 
+@Tag("slow")
+@Tag("ci")
 class CompareAnyTopicTest {
     @TempDir
     Path root;

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,8 @@ import org.parasift.train.corpus.Hashes;
 import org.parasift.train.eval.Evaluation;
 
 /** Runs {@code compare --development} on synthetic data, with two linear models whose errors are known. */
+@Tag("slow")
+@Tag("ci")
 class CompareDevelopmentTest {
     private static final String FRESH = "fresh-articles.csv";
     private static final String PAGES = "pages-eval.csv";

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.DecisionPolicy;
@@ -19,6 +20,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
 
 /** The verbs that judge models: tune, compare, and the page that train and evaluate write. */
+@Tag("slow")
+@Tag("ci")
 class DecisionCommandsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 

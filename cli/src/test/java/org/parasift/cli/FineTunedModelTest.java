@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
@@ -14,6 +15,8 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
 
+@Tag("slow")
+@Tag("ci")
 class FineTunedModelTest {
     private static final Path ARTICLE = Run.SEEDS.resolve("003_bd0859deabb9f25c.txt");
 

@@ -87,7 +87,8 @@ class OutputCombinationsTest {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("parasift.combinations", 10 * Integer.getInteger("parasift.caseFactor", 1)));
+        return IntStream.range(
+                0, Integer.getInteger("parasift.combinations", 10 * Integer.getInteger("parasift.caseFactor", 1)));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,8 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
 /** The built-in models of all releases, read from the git history, must keep their recorded predictions. */
+@Tag("slow")
+@Tag("ci")
 class ReleasedModelsTest {
     private static final Path ROOT = Path.of(System.getProperty("parasift.root", ".."));
 

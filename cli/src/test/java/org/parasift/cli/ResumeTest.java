@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,8 @@ class ResumeTest {
                 "clean - --from jsonl --to text -o OUT --removed REMOVED",
                 "clean - --from jsonl --to text --out-dir DIR --removed REMOVED",
             })
+    @Tag("slow")
+    @Tag("ci")
     void aContinuedRunWritesWhatAnUninterruptedOneDoes(String command) throws IOException {
         Path whole = Files.createDirectory(folder.resolve("whole"));
         assertThat(Run.in(root, records(), words(command, whole)).code()).isEqualTo(1);

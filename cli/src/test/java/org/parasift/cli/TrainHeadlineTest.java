@@ -20,6 +20,8 @@ class TrainHeadlineTest {
     Path root;
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void aFineTunedModelIsComparedWithTheOtherCandidates() {
         Path model = root.resolve("own.psm");
         assertThat(headline("", Run.SEEDS, "-o", model))

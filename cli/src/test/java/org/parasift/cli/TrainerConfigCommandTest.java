@@ -29,6 +29,8 @@ class TrainerConfigCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"sgd.xml", "xgboost.xml"})
+    @Tag("slow")
+    @Tag("ci")
     void anExportedModelWorksInOtherCommands(String config) {
         if (config.startsWith("xgboost")) {
             XGBoostAssumption.assumeXGBoost();

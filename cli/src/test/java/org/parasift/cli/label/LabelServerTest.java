@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ParagraphClassifier;
@@ -21,6 +22,8 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Scores;
 
 /** Who may ask the program behind the page, and what the page may do. */
+@Tag("slow")
+@Tag("ci")
 class LabelServerTest {
     private static final String LABEL = "{\"article\":0,\"paragraph\":0,\"label\":\"spam\"}";
 

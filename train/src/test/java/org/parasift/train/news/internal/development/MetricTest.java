@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.news.internal.development.Metric.Kind;
@@ -78,6 +79,7 @@ class MetricTest {
     }
 
     @Test
+    @Tag("slow")
     void equivalentModelsAreRarelyCalledDifferent() {
         Random random = new Random(1);
         int significant = 0;
