@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param file the set's path in the data folder
  * @param articles the number of articles or pages that were scored
- * @param unit what is resampled: {@code site}, or {@code article} or {@code document} if the set has no sites
+ * @param unit what is resampled: "site", or "article" or "document" if the set has no sites
  * @param sites the number of those units; in tables of labelled rows, sites that share a near-duplicate count as one
  * @param damagedOnlyByB the texts that B damages and A does not, the worst first; empty unless the set counts damage
  */
