@@ -1,6 +1,7 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,6 +129,20 @@ class FolderResumeTest {
         Files.delete(root.resolve("out/a.txt"));
         Files.delete(root.resolve("out/z.txt"));
         clean("--resume --any-topic").succeeded();
+    }
+
+    @Test
+    void theFolderHasOnlyTheResults() throws IOException {
+        assumeTrue(Files.getFileStore(root).supportsFileAttributeView("user"), "needs extended attributes");
+        clean("").succeeded();
+        assertThat(root.resolve("out").toFile().list()).containsExactlyInAnyOrder("a.txt", "z.txt");
+    }
+
+    @Test
+    void settingsInAHiddenFileCountToo() throws IOException {
+        clean("").succeeded();
+        write("out/.parasift.settings", "other 0");
+        assertThat(clean("--resume").err()).contains(REFUSAL);
     }
 
     private Run clean(String arguments) {

@@ -218,7 +218,8 @@ class OutputCombinationsTest {
 
     private static List<Path> files(Path start) throws IOException {
         try (Stream<Path> files = Files.walk(start)) {
-            return files.filter(Files::isRegularFile).toList();
+            return files.filter(file -> Files.isRegularFile(file) && !file.endsWith(".parasift.settings"))
+                    .toList();
         }
     }
 

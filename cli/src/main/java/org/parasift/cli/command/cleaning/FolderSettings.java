@@ -6,22 +6,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.util.Arrays;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.train.io.AtomicFile;
 
 /**
  * Tells which files of an output folder were written with the settings of this run, so that {@code --resume} keeps no others.
  *
- * <p>The hidden file {@code .parasift.settings} has a checksum of the latest run's settings, and outlasts the run. It is dated
- * before that run's first file, so older files are those of earlier runs. Folders from release 0.5.0 and earlier have no such
- * file, and all their files are trusted.
+ * <p>A {@link FolderNote} outlasts the latest run. It has a checksum of the run's settings and the time before its first file,
+ * so older files are those of earlier runs. Folders from release 0.5.0 and earlier have no note, and all their files are trusted.
  */
 final class FolderSettings {
     private final Path folder;
-    private final Path file;
-    private final byte[] checksum;
+    private final FolderNote note;
+    private final String checksum;
 
     /** The date of the oldest file that counts as finished; null unless a run with these settings is being resumed. */
     private @Nullable FileTime since;
@@ -32,8 +30,8 @@ final class FolderSettings {
     /** @param settings describes everything but the input that determines the content of the files */
     FolderSettings(Path folder, String settings) {
         this.folder = folder;
-        this.file = folder.resolve(".parasift.settings");
-        this.checksum = (StagedFile.checksum(settings.getBytes(UTF_8)) + "\n").getBytes(UTF_8);
+        this.note = new FolderNote(folder);
+        this.checksum = StagedFile.checksum(settings.getBytes(UTF_8));
     }
 
     /** Continues the latest run. Returns false if that had other settings, and its files have not been deleted. */
@@ -41,12 +39,14 @@ final class FolderSettings {
         if (!hasFiles()) {
             return true;
         }
-        if (!Files.exists(file)) {
+        Optional<String[]> latest = note.read().map(text -> text.split(" ", -1));
+        if (latest.isEmpty()) {
             unverified = true;
             return true;
         }
-        stored = Arrays.equals(Files.readAllBytes(file), checksum);
-        since = stored ? Files.getLastModifiedTime(file) : null;
+        String[] fields = latest.get();
+        stored = fields.length == 2 && fields[0].equals(checksum) && fields[1].matches("\\d{1,18}");
+        since = stored ? FileTime.fromMillis(Long.parseLong(fields[1])) : null;
         return stored;
     }
 
@@ -73,10 +73,8 @@ final class FolderSettings {
     /** Stores the settings unless that has been done. Call it before writing a file. */
     void store() throws IOException {
         if (!stored) {
-            AtomicFile.write(file, out -> out.write(checksum));
-            if (unverified) {
-                Files.setLastModifiedTime(file, FileTime.fromMillis(0)); // covers the files that are there
-            }
+            long start = unverified ? 0 : note.now().toMillis(); // 0 covers the files that are there
+            note.write(checksum + " " + start);
             stored = true;
         }
     }
