@@ -41,8 +41,8 @@ record CleanedTexts(List<Text> texts) {
     /** Adds the numbers of damaged and ruined texts to a set's own metrics. */
     SetResult result(String title, String file, String unit, TrainingOverlap overlap, List<Metric> own, long seed) {
         List<Observation<Retention>> observations = observations();
-        Metric damaged = Metric.damage("damaged texts", observations, text -> text.isDamaged() ? 1 : 0, seed);
-        Metric ruined = Metric.damage("ruined texts", observations, text -> text.isRuined() ? 1 : 0, seed);
+        Metric damaged = Metrics.damage("damaged texts", observations, text -> text.isDamaged() ? 1 : 0, seed);
+        Metric ruined = Metrics.damage("ruined texts", observations, text -> text.isRuined() ? 1 : 0, seed);
         List<DamagedText> onlyB = texts.stream()
                 .filter(text -> text.b.isDamaged() && !text.a.isDamaged())
                 .map(text -> new DamagedText(text.id, text.a.storyKept(), text.b.storyKept()))

@@ -43,6 +43,6 @@ record JoinedSet(ParagraphSet source) implements DevelopmentSet {
                         .compare("boilerplate removed", Kind.OTHER, seed),
                 new PairedStatistic<>(articles, (counts, weights) -> CharacterCounts.fractions(counts, weights)[1])
                         .compare("story characters kept", Kind.STORY, seed),
-                Metric.damage("story sentences cut", articles, CharacterCounts::cutSentences, seed));
+                Metrics.damage("story sentences cut", articles, CharacterCounts::cutSentences, seed));
     }
 }

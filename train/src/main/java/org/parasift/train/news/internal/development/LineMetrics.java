@@ -39,14 +39,14 @@ final class LineMetrics {
         PairedComparison comparison = predictions.compare(seed);
         return List.of(
                 Metric.f1("spam F1", comparison),
-                Metric.mean(
+                Metrics.mean(
                         "spam F1 per site",
                         Kind.OTHER,
                         f1OfSitesWithSpam(Observation.bySite(lines, LineMetrics::count)),
                         seed),
-                Metric.mean("on-topic recall", Kind.STORY, predictions.hits(NewsData.ON_TOPIC), seed),
-                Metric.fraction("story characters kept", Kind.STORY, storyChars(lines), seed),
-                Metric.meanOfSites("spam recall per site", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
+                Metrics.mean("on-topic recall", Kind.STORY, predictions.hits(NewsData.ON_TOPIC), seed),
+                Metrics.fraction("story characters kept", Kind.STORY, storyChars(lines), seed),
+                Metrics.meanOfSites("spam recall per site", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
                 Metric.averagePrecision(comparison));
     }
 

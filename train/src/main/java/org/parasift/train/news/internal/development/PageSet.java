@@ -40,17 +40,17 @@ record PageSet(String title, String file) implements DevelopmentSet {
         }
         List<String> sites = pages.stream().map(Scored::site).distinct().toList();
         List<Metric> metrics = List.of(
-                Metric.mean(
+                Metrics.mean(
                         "word 4-gram F1",
                         Kind.OTHER,
                         observe(pages, sites, page -> page.forgiving().f1()),
                         seed),
-                Metric.mean(
+                Metrics.mean(
                         "word 4-gram recall",
                         Kind.STORY,
                         observe(pages, sites, page -> page.forgiving().recall()),
                         seed),
-                Metric.mean(
+                Metrics.mean(
                         "half the story kept",
                         Kind.STORY,
                         observe(pages, sites, page -> page.losesHalf() ? 0 : 1),

@@ -67,7 +67,7 @@ record ScrapedSet(String title, String file, String pageFile, int step) implemen
                         .toList(),
                 text -> text.boilerplateRemoved().orElseThrow());
         return List.of(
-                Metric.mean("boilerplate removed", Kind.OTHER, removed, seed),
-                Metric.mean("story kept", Kind.STORY, Observation.values(texts, Retention::storyKept), seed));
+                Metrics.mean("boilerplate removed", Kind.OTHER, removed, seed),
+                Metrics.mean("story kept", Kind.STORY, Observation.values(texts, Retention::storyKept), seed));
     }
 }

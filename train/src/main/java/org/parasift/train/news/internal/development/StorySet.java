@@ -104,6 +104,6 @@ record StorySet(String title, String file, String unit, int step, List<Layout> l
                 .map(pair -> pair.map(
                         text -> new Fraction(text.after().story(), text.before().story())))
                 .toList();
-        return Metric.fraction("words kept", Kind.STORY, words, seed);
+        return Metrics.fraction("words kept", Kind.STORY, words, seed);
     }
 }

@@ -68,7 +68,7 @@ record TemplateSet(ParagraphSet source, String file) implements DevelopmentSet {
                 .toList();
         return List.of(
                 pooled(sites, RemovalCounts::f1).compare("spam F1", spam, seed),
-                Metric.mean("spam F1 per site", spam, LineMetrics.f1OfSitesWithSpam(sites), seed),
+                Metrics.mean("spam F1 per site", spam, LineMetrics.f1OfSitesWithSpam(sites), seed),
                 pooled(sites, RemovalCounts::storyLinesKept).compare("on-topic recall", story, seed));
     }
 

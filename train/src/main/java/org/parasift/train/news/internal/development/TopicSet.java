@@ -41,8 +41,8 @@ record TopicSet(String title, String file) implements DevelopmentSet {
         PairedPredictions predictions = new PairedPredictions(
                 decisions(models.a(), rows.corpus()), decisions(models.b(), rows.corpus()), rows.sites());
         return List.of(
-                Metric.mean("off-topic dropped", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
-                Metric.mean("geopolitics kept", Kind.STORY, predictions.hits(NewsData.ON_TOPIC), seed),
+                Metrics.mean("off-topic dropped", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
+                Metrics.mean("geopolitics kept", Kind.STORY, predictions.hits(NewsData.ON_TOPIC), seed),
                 Metric.averagePrecision(predictions.compare(seed)));
     }
 

@@ -28,8 +28,8 @@ class MetricTest {
                 new ArrayList<>(Collections.nCopies(9, new Observation<>(0, 1.0, 0.0)));
         observations.add(new Observation<>(1, 0.0, 1.0));
 
-        Metric rows = Metric.mean("recall", Kind.STORY, observations, 1);
-        Metric sites = Metric.meanOfSites("recall", Kind.STORY, observations, 1);
+        Metric rows = Metrics.mean("recall", Kind.STORY, observations, 1);
+        Metric sites = Metrics.meanOfSites("recall", Kind.STORY, observations, 1);
 
         assertThat(List.of(rows.difference().a(), rows.difference().b())).containsExactly(0.9, 0.1);
         assertThat(List.of(sites.difference().a(), sites.difference().b())).containsExactly(0.5, 0.5);
@@ -39,8 +39,8 @@ class MetricTest {
     @Test
     void moreRowsFromTheSameSitesDoNotNarrowTheInterval() {
         Scores.Interval few =
-                Metric.mean("recall", Kind.STORY, sites(10, 1), 1).difference().interval();
-        Scores.Interval many = Metric.mean("recall", Kind.STORY, sites(10, 100), 1)
+                Metrics.mean("recall", Kind.STORY, sites(10, 1), 1).difference().interval();
+        Scores.Interval many = Metrics.mean("recall", Kind.STORY, sites(10, 100), 1)
                 .difference()
                 .interval();
 
@@ -52,27 +52,27 @@ class MetricTest {
 
     @Test
     void aGainOnFiveSitesIsNotSignificantAlthoughItsIntervalExcludesZero() {
-        Metric five = Metric.mean("recall", Kind.STORY, sites(5, 100), 1);
+        Metric five = Metrics.mean("recall", Kind.STORY, sites(5, 100), 1);
 
         assertThat(five.difference().clear()).isTrue();
         assertThat(five.significant()).isFalse();
-        assertThat(Metric.mean("recall", Kind.STORY, sites(8, 100), 1).significant())
+        assertThat(Metrics.mean("recall", Kind.STORY, sites(8, 100), 1).significant())
                 .isTrue();
     }
 
     @Test
     void moreDamageIsWorse() {
-        Metric damage = Metric.damage("damaged", sites(8, 2), count -> count, 1);
+        Metric damage = Metrics.damage("damaged", sites(8, 2), count -> count, 1);
 
         assertThat(List.of(damage.difference().a(), damage.difference().b())).containsExactly(24.0, 40.0);
         assertThat(damage.significant()).isTrue();
         assertThat(damage.isWorse()).isTrue();
-        assertThat(Metric.mean("recall", Kind.STORY, sites(8, 2), 1).isWorse()).isFalse();
+        assertThat(Metrics.mean("recall", Kind.STORY, sites(8, 2), 1).isWorse()).isFalse();
     }
 
     @Test
     void aMeanOfNothingDecidesNothing() {
-        Metric empty = Metric.mean("recall", Kind.STORY, List.of(), 1);
+        Metric empty = Metrics.mean("recall", Kind.STORY, List.of(), 1);
 
         assertThat(List.of(empty.hasInterval(), empty.significant(), empty.isWorse()))
                 .containsOnly(false);
@@ -90,7 +90,7 @@ class MetricTest {
                 observations.addAll(Collections.nCopies(1 + random.nextInt(30), shared));
             }
             significant +=
-                    Metric.mean("recall", Kind.STORY, observations, trial).significant() ? 1 : 0;
+                    Metrics.mean("recall", Kind.STORY, observations, trial).significant() ? 1 : 0;
         }
         // 5% of 200 trials, plus two standard deviations
         assertThat(significant).isLessThanOrEqualTo(16);
