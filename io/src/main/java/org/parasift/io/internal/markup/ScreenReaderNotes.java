@@ -2,6 +2,7 @@ package org.parasift.io.internal.markup;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
@@ -25,8 +26,13 @@ final class ScreenReaderNotes {
     private static final List<String> CLASS_PARTS =
             List.of("sr", "visually", "screen", "invisible", "assistive", "a11y");
 
-    /** A class that applies only to some screen sizes, as in {@code max-sm:sr-only} or {@code md:not-sr-only}. */
-    private static final Pattern CONDITIONAL = Pattern.compile("(?<!focus):(not-)?sr-only|only@");
+    /** Similar names of text that is visible, at least on some screens. */
+    private static final Pattern VISIBLE = Pattern.compile("""
+            (?<! focus: ) not [-_]? (sr|visually)                          # not-sr-only
+            | :sr-only | only@                                             # max-sm:sr-only
+            | screen [-_]? readers? [-_]* (hid|ignore|friendly)            # screen-reader-hidden
+            | (hid(e|den) [-_]? (from|for) | not? ) [-_]? screen [-_]? reader    # hide-from-screenreader
+            """, Pattern.COMMENTS);
 
     /** Declarations that clip an element to nothing, or move it far off the screen. */
     private static final Pattern STYLE = Pattern.compile("""
@@ -40,6 +46,9 @@ final class ScreenReaderNotes {
     private static final Pattern ONE_PIXEL = Pattern.compile("(?i)(?<![\\w-])width\\s*:\\s*1px");
 
     private static final Pattern CUTS_OVERFLOW = Pattern.compile("(?i)overflow\\s*:\\s*(hidden|clip)");
+
+    /** Elements whose text is not on the line, such as the title of an icon. */
+    private static final Set<String> NOT_TEXT = TextLines.names("svg template noscript select");
 
     /** The most nodes on each side of a note that are searched for other text, which keeps the time linear. */
     private static final int MAX_NEIGHBOURS = 16;
@@ -65,8 +74,7 @@ final class ScreenReaderNotes {
         String names = classes.toLowerCase(Locale.ROOT);
         for (String part : CLASS_PARTS) {
             if (names.contains(part)) {
-                return CLASS.matcher(names).find()
-                        && !CONDITIONAL.matcher(names).find();
+                return CLASS.matcher(names).find() && !VISIBLE.matcher(names).find();
             }
         }
         return false;
@@ -101,7 +109,7 @@ final class ScreenReaderNotes {
 
     private static boolean hasText(Node node) {
         if (node instanceof Element element) {
-            return !Visibility.isNeverShown(element)
+            return !NOT_TEXT.contains(element.normalName())
                     && !isNote(element, element.attr("style"))
                     && element.childNodes().stream().anyMatch(ScreenReaderNotes::hasText);
         }

@@ -140,7 +140,7 @@ final class Visibility {
         return false;
     }
 
-    static boolean isNeverShown(Element element) {
+    private static boolean isNeverShown(Element element) {
         String name = element.normalName();
         return NEVER_SHOWN.contains(name)
                 || (name.equals("template") && !element.hasAttr("shadowrootmode"))

@@ -39,6 +39,8 @@ class HtmlTextTest {
                 "<div>It <a>grew<div class=screen-reader-text>Opens a window</div></a> fast.</div> => It grew fast.",
                 "<p><span aria-hidden=true>T</span><span class=u-visually-hidden>T</span>he end => The end",
                 "<h1><b>Oman</b><span class=sr-only>: </span>Talks go on</h1> => Oman: Talks go on",
+                "<p><b class=not-sr-only>No</b> <b class=screen-reader-hidden>more</b> talks => No more talks",
+                "<p><b class=hide-from-screenreader>No</b> talks => No talks",
                 "<h1><span class=sr-only>Talks go on</span></h1><p>One => Talks go on||One",
                 "<table><tr><td>Oman<td><svg><title>x</title></svg><span class=sr-only>Yes</span></table> => Oman||Yes",
                 "<p>It <span class='sr-only md:not-sr-only'>really</span> grew. => It really grew.",
