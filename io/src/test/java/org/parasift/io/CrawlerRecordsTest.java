@@ -57,6 +57,10 @@ class CrawlerRecordsTest {
         [{'pageContent': 'A', 'metadata': {}}, {'pageContent': 'B', 'metadata': {}}]              => A B
         {'lc': 1, 'id': ['langchain', 'Document'], 'kwargs': {'page_content': 'A'}}               => A
         {'page_content': 'A', 'metadata': {'text': 'x'}}                                          => A
+        {'page_content': 'A', 'context': 'x'}                                                     => A
+        # Fields that are not the page
+        {'markdown': 'Story', 'alt_text': 'x'}                                                    => Story
+        {'html': '', 'data': {'markdown': 'A', 'json': {'text': 'x'}}}                            => A
         # Any other text that is as near comes first.
         {'html': '<p>A</p>', &, 'markdown': {'raw_markdown': 'x'}}                                => A
         {'markdown': 'x', 'post_content': 'A'}                                                    => A
@@ -120,6 +124,7 @@ class CrawlerRecordsTest {
         status,message␊500,A                                                                           => A
         # Neither the default field nor a reference is replaced.
         text,markdown␊,x                                                                               => ``
+        body,content␊,video                                                                            => ``
         article,body␊7,                                                                                => ``
         """)
     void theArticleIsDescribed(String input, String expected) throws IOException {

@@ -39,9 +39,8 @@ final class TextField {
 
     private static final String MESSAGE = "message";
 
-    /** These names may also hold a number, a reference or a remark, so they never replace an empty text. */
-    private static final Set<String> DOUBTFUL =
-            Set.of("story", "article", "paragraph", "sentence", "document", "artikel", "articolo", "artigo", MESSAGE);
+    /** A guessed field that is shorter than this, such as {@code alt_text}, yields to a longer page format. */
+    private static final int SHORT_GUESS = 200;
 
     private static final Pattern EMPTY = Pattern.compile("\\s*+(?:NA|NaN|nan|None|null|NULL|\\\\N)?\\s*+");
     private static final Pattern SERIALIZED = Pattern.compile("\\s*+(?:\\[\\s*+[\\[\\]{\"']|\\{)");
@@ -105,7 +104,7 @@ final class TextField {
                 ranked.add(new Candidate(i, name, distance(path), Kind.KNOWN, path.size(), rank));
             } else if (FORMATS.contains(name)) {
                 ranked.add(new Candidate(i, name, distance(path), Kind.FORMAT, 0, FORMATS.indexOf(name)));
-            } else if (name.endsWith("text") || name.endsWith("body") || name.endsWith("content")) {
+            } else if (endsLikeText(name)) {
                 guesses.add(new Candidate(i, name, distance(path), Kind.GUESSED, 0, 0));
             }
         }
@@ -114,9 +113,15 @@ final class TextField {
         if (!ranked.isEmpty()) {
             guesses.removeIf(guess -> guess.distance != ranked.get(0).distance);
         }
-        ranked.addAll(guesses.size() == 1 ? guesses : List.of());
+        boolean isOnlyGuess = guesses.size() == 1
+                && ranked.stream().noneMatch(other -> other.kind == Kind.FORMAT && endsLikeText(other.name));
+        ranked.addAll(isOnlyGuess ? guesses : List.of());
         ranked.sort(ORDER);
         return ranked;
+    }
+
+    private static boolean endsLikeText(String name) {
+        return name.endsWith("text") || name.endsWith("body") || name.endsWith("content");
     }
 
     /** Returns the last meaningful name on a path, such as {@code content} in {@code content.rendered}. */
@@ -142,13 +147,20 @@ final class TextField {
                 .sum();
     }
 
-    /** The field {@code text} is never replaced, because it is the one that the default option names. */
+    /**
+     * Only a format of the page is known to hold the same text; {@code content} beside an empty {@code body} may be a type. The
+     * field {@code text} is never replaced, because it is the one that the default option names.
+     */
     private static boolean mayReplace(Candidate other, Candidate first) {
+        if (first.name.equals(MESSAGE)) {
+            return other.kind != Kind.GUESSED && !other.name.equals(MESSAGE);
+        }
         boolean requested = first.name.equals(Field.TEXT.usual()) && first.depth == 1;
-        return !requested
-                && other.kind != Kind.GUESSED
-                && !DOUBTFUL.contains(other.name)
-                && (other.distance == first.distance || first.name.equals(MESSAGE));
+        return !requested && isPage(other) && (other.distance == first.distance || isPage(first));
+    }
+
+    private static boolean isPage(Candidate candidate) {
+        return candidate.kind == Kind.FORMAT || candidate.name.equals("html");
     }
 
     private String shown(int index) {
@@ -170,13 +182,18 @@ final class TextField {
         for (int i = 0; candidates.size() > 1 && i < candidates.size(); i++) {
             Candidate candidate = candidates.get(i);
             String value = values.apply(candidate.index);
-            boolean data =
-                    candidate.kind == Kind.GUESSED && SERIALIZED.matcher(value).lookingAt();
-            if (!isEmpty(value) && !data) {
+            if (!isEmpty(value) && !(candidate.kind == Kind.GUESSED && isWrongGuess(value, values))) {
                 return candidate.index;
             }
         }
         return first();
+    }
+
+    private boolean isWrongGuess(String value, IntFunction<String> values) {
+        return SERIALIZED.matcher(value).lookingAt()
+                || (value.length() < SHORT_GUESS
+                        && candidates.stream()
+                                .anyMatch(other -> values.apply(other.index).length() > 2 * value.length()));
     }
 
     /** Returns whether a value is blank, or stands for a missing value. */
