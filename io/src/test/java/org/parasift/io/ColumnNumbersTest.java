@@ -148,6 +148,26 @@ class ColumnNumbersTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+        They met, he said./They left, she said. => They met, he said./They left, she said.
+        Talks go on | Post/Troops leave | Post  => Talks go on | Post/Troops leave | Post
+        About 1,000 left/Talks resume           => About 1,000 left/Talks resume
+        They met,news/They left,sport           => They met/They left
+        They met, he said.→a/They left→b        => They met, he said./They left
+        """)
+    void theFirstColumnIsNotCutAtPunctuation(String table, String texts) throws IOException {
+        RecordOptions options =
+                new RecordOptions("a", new FieldNames(Map.of(Field.TEXT, "1")), Optional.empty(), false, 1 << 20);
+        List<String> found = new ArrayList<>();
+        try (DataReader reader = DataReaders.open(stream(table), options, Optional.empty())) {
+            for (DataRecord record = reader.next(); record != null; record = reader.next()) {
+                found.add(record.text(Field.TEXT));
+            }
+        }
+        assertThat(String.join("/", found)).isEqualTo(texts);
+    }
+
     private static InputStream stream(String table) {
         return new ByteArrayInputStream(
                 table.replace('/', '\n').replace('→', '\t').getBytes(UTF_8));

@@ -2,6 +2,7 @@ package org.parasift.train.io;
 
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -70,13 +71,14 @@ final class ColumnNumbers {
                 && (!FieldNames.mayBeName(cell) || cell.split("\\s+", MIN_WORDS).length == MIN_WORDS);
     }
 
-    /** Returns whether a first row that is read as data has a common name above the text or the label. */
+    /** Returns whether a first row that is read as data has a common name above the text or the label, or a typical column name. */
     static boolean resemblesHeader(FieldNames fields, List<String> cells) {
-        return fields.needed().stream().anyMatch(field -> {
-            int column = FieldNames.number(fields.name(field)) - 1;
-            String cell = column >= 0 && column < cells.size() ? Field.plain(cells.get(column)) : "";
-            return cell.equals(field.usual()) || (field == Field.TEXT && TextField.isName(cell));
-        });
+        return cells.stream().map(Field::plain).anyMatch(Set.of("id", "label", "url")::contains)
+                || fields.needed().stream().anyMatch(field -> {
+                    int column = FieldNames.number(fields.name(field)) - 1;
+                    String cell = column >= 0 && column < cells.size() ? Field.plain(cells.get(column)) : "";
+                    return cell.equals(field.usual()) || (field == Field.TEXT && TextField.isName(cell));
+                });
     }
 
     /** Adds the options for a table without a header to an error, if its first row has no name that was requested. */

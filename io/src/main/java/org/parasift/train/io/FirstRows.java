@@ -106,6 +106,15 @@ record FirstRows(char separator, List<Row> rows) {
         return width() > 1 && (fraction(this::isRegular) > 0.8 || regularity() >= 1);
     }
 
+    /**
+     * Returns these rows, or a single column if a separator other than a tab may be part of its texts. Use it if only the first
+     * column is required, which would otherwise lose the rest of each text.
+     */
+    FirstRows orOneColumn(ByteWindow window, int skipped) {
+        boolean certain = separator == '\t' || fraction(row -> isRegular(row) && !seemsCut(row)) > 0.8;
+        return certain || separator == 0 ? this : split(window, (char) 0, skipped);
+    }
+
     /** Returns a score from 0 to 2. A row gets one point for having all columns, and another if no value seems cut. */
     private double regularity() {
         return fraction(this::isRegular) + fraction(row -> isRegular(row) && !seemsCut(row));

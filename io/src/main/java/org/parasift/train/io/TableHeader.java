@@ -69,6 +69,9 @@ record TableHeader(
         FieldNames fields = options.fields();
         int skipped = separatorLine(window);
         FirstRows sample = FirstRows.read(window, separators(window), skipped, options.largest(), stalled);
+        if (fields.needed().stream().map(fields::name).allMatch("1"::equals) && skipped == 0) {
+            sample = sample.orOneColumn(window, skipped);
+        }
         if (sample.rows().isEmpty()) {
             throw window.ended()
                     ? new MalformedDataException(0, "an empty file", "a table")
