@@ -50,8 +50,7 @@ class FlushingTest {
     void anOutputIsFlushedIfItReplacesAFile() throws IOException {
         assertThat(flushed("clean @/in/a.txt -o @/in/a.txt")).endsWith("in/a.txt.partial", "in");
         assertThat(flushed("clean @/in --out-dir @/out")).isEmpty();
-        assertThat(flushed("clean @/in --out-dir @/out --any-topic"))
-                .containsExactly("out/.parasift.settings.partial", "out/b.txt.partial");
+        assertThat(flushed("clean @/in --out-dir @/out --any-topic")).containsExactly("out/b.txt.partial");
     }
 
     /** Returns the flushed files and folders in order, without checkpoints. */

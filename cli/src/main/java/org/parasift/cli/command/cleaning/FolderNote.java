@@ -41,7 +41,7 @@ final class FolderNote {
         }
     }
 
-    /** Replaces the text. The file comes first, because it is replaced atomically and flushed. */
+    /** Replaces the text. The file comes first, so that a failure leaves no outdated attribute in effect. */
     void write(String text) throws IOException {
         AtomicFile.write(file, out -> out.write(text.getBytes(UTF_8)));
         try {
