@@ -46,6 +46,10 @@ final class DocFiles {
                 Files.copy(file, docExamples.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
+        List<String> sections = Files.readAllLines(docExamples.resolve("sections.csv"));
+        List<String> headerless = new ArrayList<>(sections.subList(1, sections.size()));
+        headerless.replaceAll(row -> row.replaceFirst(",", "\t"));
+        Files.write(here.resolve("messages.tsv"), headerless);
         Path crawl = Files.createDirectory(here.resolve("crawl"));
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {
