@@ -61,6 +61,9 @@ class CrawlerRecordsTest {
         # Fields that are not the page
         {'markdown': 'Story', 'alt_text': 'x'}                                                    => Story
         {'html': '', 'data': {'markdown': 'A', 'json': {'text': 'x'}}}                            => A
+        {'url': 'a', 'links': {'text': 'x'}, 'data': {'markdown': 'Story'}}                       => Story
+        {'url': 'a', 'media': {'content': 'x'}, 'data': {'html': '<p>Story</p>'}}                 => Story
+        {'data': {'content': 'A', 'markdown': 'Story'}}                                           => A
         # Any other text that is as near comes first.
         {'html': '<p>A</p>', &, 'markdown': {'raw_markdown': 'x'}}                                => A
         {'markdown': 'x', 'post_content': 'A'}                                                    => A

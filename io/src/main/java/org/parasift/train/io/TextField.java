@@ -182,11 +182,23 @@ final class TextField {
         for (int i = 0; candidates.size() > 1 && i < candidates.size(); i++) {
             Candidate candidate = candidates.get(i);
             String value = values.apply(candidate.index);
-            if (!isEmpty(value) && !(candidate.kind == Kind.GUESSED && isWrongGuess(value, values))) {
+            if (!isEmpty(value) && !(isGuess(candidate) && isWrongGuess(value, values))) {
                 return candidate.index;
             }
         }
         return first();
+    }
+
+    /** A name says little about a field in another object than the page, such as {@code links.text} beside {@code data.markdown}. */
+    private boolean isGuess(Candidate candidate) {
+        return candidate.kind == Kind.GUESSED
+                || (candidate.distance > 0
+                        && !isPage(candidate)
+                        && candidates.stream().anyMatch(other -> isPage(other) && !inOneObject(candidate, other)));
+    }
+
+    private boolean inOneObject(Candidate first, Candidate second) {
+        return paths.get(first.index).get(0).equals(paths.get(second.index).get(0));
     }
 
     private boolean isWrongGuess(String value, IntFunction<String> values) {
