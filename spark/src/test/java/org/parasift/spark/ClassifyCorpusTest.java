@@ -183,6 +183,17 @@ class ClassifyCorpusTest {
     }
 
     @Test
+    void aColumnNumberReadsATableWithoutAHeader() throws Exception {
+        Path table = Files.writeString(folder.resolve("a.csv"), "a,Troops crossed the border.\nb,Talks go on.\n");
+        Path out = folder.resolve("out");
+        Local.Run run = Local.spark(table, out, "--text-column", "2");
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(Local.SPARK.read().parquet(out.toString()).select("text").collectAsList())
+                .extracting(row -> row.getString(0))
+                .containsExactlyInAnyOrder("Troops crossed the border.", "Talks go on.");
+    }
+
+    @Test
     void parquetIsReadByTheSameRules() throws Exception {
         Path in = folder.resolve("in");
         Local.SPARK
