@@ -90,6 +90,7 @@ class TemplatesCommandTest {
                 "{'link':'https://news.google.com/read/CBMiAAAA','source':{'href':'https://news.example'},'text':%s}",
                 "{'source':'crawl','metadata':{'url':'https://news.example/1'},'text':%s}",
                 "{'success':true,'data':{'markdown':%s,'metadata':{'sourceURL':'https://news.example/1'}}}",
+                "{'code':200,'data':{'url':'https://news.example/1','content':%s}}",
                 "{'page_content':%s,'metadata':{'source':'https://news.example/1'}}",
                 "{'text':%s,'meta':[{'key':'url','value':'https://news.example/1'}]}"
             })
@@ -99,6 +100,20 @@ class TemplatesCommandTest {
             records.append(form.replace('\'', '"').replace("%s", JsonObject.quote(SiteSamples.article(i))) + "\n");
         }
         assertLearnedAndApplied(Files.writeString(root.resolve("a.jsonl"), records), "news.example");
+    }
+
+    /** Version 0.5.0 found no site in such a record, so a row for every site decided its lines. */
+    @ParameterizedTest
+    @CsvSource({"keep, true", "auto, false"})
+    void aRowForEverySiteStillKeepsALineOfANestedRecord(String decision, boolean kept) throws IOException {
+        Path file = Files.writeString(
+                root.resolve("templates.csv"),
+                "site,line,decision\nnews.example," + FOOTER + ",drop\n," + FOOTER + "," + decision + "\n");
+        String record = "{\"data\":{\"url\":\"https://news.example/1\",\"content\":%s}}";
+        Path input =
+                Files.writeString(root.resolve("a.jsonl"), record.formatted(JsonObject.quote(SiteSamples.article(0))));
+        Run clean = Run.in(root, "", "clean", input, "--templates", file, "--any-topic");
+        assertThat(clean.out().contains(FOOTER)).isEqualTo(kept);
     }
 
     /** Version 0.4.0 learned the templates of these records under the first name. */

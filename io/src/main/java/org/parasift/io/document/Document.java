@@ -138,7 +138,20 @@ public sealed interface Document {
          * @return a supplier that looks the site up when it is called
          */
         public Supplier<String> templateSiteSupplier() {
-            return new ArticleSite(this::templateSite, () -> Site.literal(members(), id, origin.folder(), pageUrl()));
+            return new ArticleSite(this::templateSite, this::literalSite);
+        }
+
+        /** Until version 0.6.0, a record that names its site only beside a nested text had the templates for every site. */
+        private String literalSite() {
+            String literal = Site.literal(members(), id, origin.folder(), pageUrl());
+            if (!literal.isEmpty()) {
+                return literal;
+            }
+            Map<String, String> fields = siteFields();
+            boolean isNested = fields.keySet().removeIf(name -> name.startsWith(NestedFields.BESIDE_TEXT + "."));
+            boolean hadNoSite = isNested
+                    && Site.forTemplates(fields, id, origin.folder(), pageUrl()).isEmpty();
+            return hadNoSite && !templateSite().isEmpty() ? ArticleSite.EVERY_SITE : "";
         }
 
         /** {@return the article's <code>http</code> or <code>https</code> address, or an empty string if it is unknown} */

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.io.internal.json.NestedFields;
 
 /**
  * Determines an article's site. It tries, in order, a site field or a folder such as {@code site=cnn}, the host of the
@@ -25,7 +26,7 @@ public final class Site {
     private static final String SOURCE = "source";
 
     /** The prefixes of nested fields, such as {@code metadata.url}. */
-    private static final List<String> METADATA = List.of("metadata", "meta");
+    private static final List<String> METADATA = List.of(NestedFields.BESIDE_TEXT, "metadata", "meta");
 
     /** LangChain's {@code metadata.source} is a path if the document was loaded from a file. */
     private static final Pattern FILE = Pattern.compile(

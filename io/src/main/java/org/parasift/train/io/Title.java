@@ -4,11 +4,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.parasift.io.internal.json.NestedFields;
 
 /** Finds an article's title among the fields of its record, or else in its metadata, as {@code metadata.title}. */
 public final class Title {
     /** Field names as {@link FieldNames#plain} returns them, in order of preference. */
-    private static final List<String> NAMES = Stream.of("", "metadata", "meta")
+    private static final List<String> NAMES = Stream.of("", NestedFields.BESIDE_TEXT, "metadata", "meta")
             .flatMap(prefix -> Stream.of("title", "headline", "articletitle", "newstitle", "pagetitle")
                     .map(prefix::concat))
             .toList();

@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.features.LineMemory;
 
 /** Finds the template that decides a line. Immutable and thread-safe. */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class TemplateIndex {
     private static final long EVERY_SITE = LineMemory.siteKey("");
+    private static final long EVERY_SITE_BY_NAME = LineMemory.siteKey(ArticleSite.EVERY_SITE);
     private static final Match[] STRICTEST_FIRST = Match.values();
 
     private final Map<Long, Template> templates = new HashMap<>();
@@ -74,6 +76,10 @@ public final class TemplateIndex {
      */
     public @Nullable Template find(long site, long literalSite, List<TemplateKeys> forms, double score) {
         Template own = site == EVERY_SITE ? null : findOn(site, forms, score);
+        if (literalSite == EVERY_SITE_BY_NAME) {
+            Template general = findOn(EVERY_SITE, forms, score);
+            return general == null ? own : preferred(general, own == null ? general : own);
+        }
         Template literal = literalSite == site || literalSite == EVERY_SITE ? null : findOn(literalSite, forms, score);
         if (literal != null) {
             return own == null ? literal : preferred(own, literal);

@@ -11,6 +11,9 @@ import java.util.function.Supplier;
  * @param literal supplies the same, but without looking into metadata or an embedded address
  */
 public record ArticleSite(Supplier<String> publisher, Supplier<String> literal) implements Supplier<String> {
+    /** The literal name of an article for which the templates for every site rank with those of its publisher. */
+    public static final String EVERY_SITE = "*";
+
     /** The ASCII unit separator, which no name contains. */
     private static final char SEPARATOR = 0x1F;
 

@@ -18,6 +18,9 @@ import org.parasift.classify.internal.text.SiteNames;
  * becomes its host or name.
  */
 public final class NestedFields {
+    /** The prefix of the fields beside a nested text, such as {@code data.url} beside {@code data.content}. */
+    public static final String BESIDE_TEXT = "enclosing";
+
     private static final String METADATA = "metadata";
     private static final String SOURCE = "source";
     private static final Set<String> OBJECTS = Set.of(METADATA, "meta");
@@ -46,7 +49,7 @@ public final class NestedFields {
             around.push(object);
         }
         for (JsonNode enclosing : around) {
-            flatten(METADATA, enclosing, fields);
+            flatten(BESIDE_TEXT, enclosing, fields);
             addMetadata(enclosing, fields);
         }
         addMetadata(record, fields);
