@@ -187,7 +187,7 @@ public final class Model {
 
     /** {@return whether this is a tree model with two labels, which {@link #fineTuned} requires} */
     public boolean canBeFineTuned() {
-        return ModelParts.canBeFineTuned(link(), scorer());
+        return scorer().canBeFineTuned(link());
     }
 
     /** {@return the correction applied to the trees' score, if the model is fine-tuned} */

@@ -44,14 +44,15 @@ record ModelParts(
         @Nullable LanguageIdModel languageId,
         @Nullable SegmentModel segments) {
     ModelParts {
-        if (otherLanguages != null && !Generation.of(link, scorer).hasLayout()) {
+        Generation generation = Generation.of(link, scorer);
+        if (otherLanguages != null && !generation.hasLayout()) {
             throw new IllegalArgumentException(
                     "a model for other languages requires a news model with layout features");
         }
-        if (languageId != null && Generation.of(link, scorer) == Generation.GENERAL) {
+        if (languageId != null && generation == Generation.GENERAL) {
             throw new IllegalArgumentException("a language identifier requires a news model");
         }
-        if (segments != null && Generation.of(link, scorer) == Generation.GENERAL) {
+        if (segments != null && generation == Generation.GENERAL) {
             throw new IllegalArgumentException("a segment model requires a news model");
         }
         labels = List.copyOf(labels);
@@ -73,11 +74,10 @@ record ModelParts(
             throw new IllegalArgumentException("link EITHER requires two labels and at least two scores, not "
                     + scorer.outputs() + " of " + labels);
         }
-        if (topic != null
-                && (link != Link.EITHER || scorer.outputs() != UnitScorer.TOPIC || !(scorer instanceof TreeScorer))) {
+        if (topic != null && (generation == Generation.GENERAL || scorer.outputs() > UnitScorer.TOPIC)) {
             throw new IllegalArgumentException("a topic model requires a news model with two scores");
         }
-        if (tuning != null && !canBeFineTuned(link, scorer)) {
+        if (tuning != null && !scorer.canBeFineTuned(link)) {
             throw new IllegalArgumentException("fine-tuning requires a tree model with two labels");
         }
         if (scorer instanceof LinearScorer linear && knowledge.idf().isPresent()) {
@@ -89,10 +89,6 @@ record ModelParts(
     static ModelParts of(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
         return new ModelParts(
                 recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE, null, null);
-    }
-
-    static boolean canBeFineTuned(Link link, Scorer scorer) {
-        return scorer instanceof TreeScorer && (link == Link.EITHER || scorer.outputs() == 1);
     }
 
     /** Returns the weights of a linear model or of the fine-tuning stage. */

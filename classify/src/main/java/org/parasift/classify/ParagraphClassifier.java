@@ -15,7 +15,6 @@ import org.parasift.classify.ArticleAnalysis.Spans;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.pipeline.RemovalReasons;
 import org.parasift.classify.internal.pipeline.ScoredPage;
 import org.parasift.classify.internal.score.MarkupScorer;
@@ -364,8 +363,7 @@ public final class ParagraphClassifier {
     }
 
     private UnitTable analyzeText(Analyzer analyzer, String text) {
-        // These models have learned that a headline on its own is a story, but only their second stage knows it.
-        if (model.pipeline().generation() == Generation.NEWS_4) {
+        if (model.pipeline().generation().readsOneLineAsArticle()) {
             Article line = ParagraphSplitter.split("", text);
             if (line.paragraphs().size() == 1) {
                 return analyzer.analyze(line, settings);

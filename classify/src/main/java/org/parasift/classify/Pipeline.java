@@ -33,9 +33,7 @@ final class Pipeline {
             throw new IllegalArgumentException("calibration is for " + labels + " labels, not " + parts.labels());
         }
         FeatureExtractor extractor = parts.recipe().compile(parts.knowledge());
-        if (parts.scorer() instanceof TreeScorer trees) {
-            trees.requireColumns(extractor.columns());
-        }
+        parts.scorer().requireColumns(extractor.columns());
         generation = Generation.of(parts.link(), parts.scorer());
         Optional<RecurringLines> siteMemory = siteMemory(parts);
         usesSite = siteMemory.isPresent() || !parts.templates().isEmpty();

@@ -137,7 +137,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage(LEGACY)
             .and()
             .haveNameNotMatching(
-                    "org\\.parasift\\.classify\\.(.*\\.)?(Generation|Pipeline|ModelParts|MarkupModel|SegmentModel)")
+                    "org\\.parasift\\.classify\\.(.*\\.)?(Generation|TreePasses|Pipeline|ModelParts|MarkupModel|SegmentModel)")
             .should()
             .dependOnClassesThat()
             .resideInAPackage(LEGACY);

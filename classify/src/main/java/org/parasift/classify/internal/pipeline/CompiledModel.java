@@ -5,12 +5,18 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FixedRule;
+import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockModel;
+import org.parasift.classify.internal.pass.LanguagePass;
+import org.parasift.classify.internal.pass.TemplatePass;
+import org.parasift.classify.internal.pass.TopicPass;
 import org.parasift.classify.internal.score.TextModel;
+import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.topic.TopicClassifier;
+import org.parasift.classify.internal.unit.Pass;
 
 /**
  * The parts of a model in the form that the passes use. Immutable and thread-safe.
@@ -50,5 +56,22 @@ public record CompiledModel(
     /** Returns whether the paragraph trees score the topic, as in format versions 1 and 2. */
     boolean hasTreeTopic() {
         return filtersTopic && topic.isEmpty();
+    }
+
+    /** Creates the language check of a news model, for one thread. */
+    EnglishCheck englishCheck() {
+        return language.orElseThrow().englishCheck();
+    }
+
+    Pass languagePass(TextModelScorer scorer) {
+        return language.isPresent() ? new LanguagePass(scorer.text(), language.get()) : Pass.SKIP;
+    }
+
+    Pass topicPass(TextModelScorer scorer) {
+        return topic.isPresent() ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy) : Pass.SKIP;
+    }
+
+    Pass templatePass(TextModelScorer scorer) {
+        return templates.isEmpty() ? Pass.SKIP : new TemplatePass(templates, policy.dropLabel(), scorer);
     }
 }

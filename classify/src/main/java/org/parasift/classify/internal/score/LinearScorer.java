@@ -18,7 +18,8 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
     }
 
     @Override
-    public Worker worker(FeatureExtractor extractor, Page page) {
+    public Worker worker(FeatureExtractor extractor, PreparedText text) {
+        Page page = text.page();
         boolean hasVectors = extractor.recipe().vectorTable().isPresent();
         return new Worker() {
             private final FeatureVector features = new FeatureVector();

@@ -2,18 +2,31 @@ package org.parasift.classify.internal.score;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Link;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.FeatureExtractor;
-import org.parasift.features.Page;
 
 /** The weights or trees of a text model, which compute the raw scores of paragraphs. Immutable and thread-safe. */
 public interface Scorer {
     /** Returns the number of scores: one per label, or a single one for the second of two labels. */
     int outputs();
 
-    /** Creates the state of one thread, for the texts that are opened in a page. */
-    Worker worker(FeatureExtractor extractor, Page page);
+    /** Returns whether the scores, under a link function, come down to one that a {@link Correction} can change. */
+    default boolean canBeFineTuned(Link link) {
+        return false;
+    }
+
+    /** Returns whether a score can exceed the sum of its {@linkplain Worker#reasons terms}, through run smoothing. */
+    default boolean smoothsRuns() {
+        return false;
+    }
+
+    /** Throws {@link IllegalArgumentException} unless a recipe has the dense features that the scorer refers to. */
+    default void requireColumns(List<String> recipe) {}
+
+    /** Creates the state of one thread, for the texts that are opened in {@code text}. */
+    Worker worker(FeatureExtractor extractor, PreparedText text);
 
     /** Scores the paragraphs of the open text. Owned by one thread. */
     interface Worker {

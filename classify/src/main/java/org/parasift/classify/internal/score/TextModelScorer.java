@@ -19,7 +19,7 @@ public final class TextModelScorer implements UnitScorer {
     public TextModelScorer(TextModel model) {
         this.model = model;
         this.text = new PreparedText(model.extractor().tokenizer());
-        this.worker = model.scorer().worker(model.extractor(), text.page());
+        this.worker = model.scorer().worker(model.extractor(), text);
         this.adjustments = model.adjustments().toArray(ScoreAdjustment[]::new);
         this.paragraph =
                 new ScoredParagraph(text, model.extractor(), model.scorer().outputs());
@@ -99,7 +99,7 @@ public final class TextModelScorer implements UnitScorer {
 
     /** Attributes the part of a score that the features do not explain to the neighbouring paragraphs. */
     private void addRunGain(double score, List<Reason> reasons) {
-        if (!(model.scorer() instanceof TreeScorer trees) || trees.smoothing().isEmpty()) {
+        if (!model.scorer().smoothsRuns()) {
             return;
         }
         double gain = score;

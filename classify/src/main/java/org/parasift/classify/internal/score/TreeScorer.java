@@ -2,6 +2,7 @@ package org.parasift.classify.internal.score;
 
 import java.util.List;
 import java.util.Optional;
+import org.parasift.classify.Link;
 import org.parasift.classify.RunSmoothing;
 import org.parasift.classify.internal.columns.StorySentenceRule;
 import org.parasift.classify.internal.tree.Ensemble;
@@ -39,7 +40,7 @@ public record TreeScorer(
         this(trees, smoothing, second, StorySentenceRule.STANDARD);
     }
 
-    /** Checks that a recipe has the columns that the trees refer to by index. */
+    @Override
     public void requireColumns(List<String> recipe) {
         List<String> own = trees.columns();
         int first = 0;
@@ -63,6 +64,21 @@ public record TreeScorer(
     }
 
     @Override
+    public boolean canBeFineTuned(Link link) {
+        return link == Link.EITHER || outputs() == 1;
+    }
+
+    @Override
+    public boolean smoothsRuns() {
+        return smoothing.isPresent();
+    }
+
+    @Override
+    public ContextScorer worker(FeatureExtractor extractor, PreparedText text) {
+        return worker(extractor, text.page());
+    }
+
+    /** Creates the state of one thread, for the texts that are opened in a page. */
     public ContextScorer worker(FeatureExtractor extractor, Page page) {
         return new ContextScorer(trees, smoothing, second, storySentences, extractor, page);
     }
