@@ -1,0 +1,64 @@
+package org.parasift.features.internal.network;
+
+import java.util.List;
+import org.parasift.features.hash.DistinctKeys;
+import org.parasift.features.text.Buffers;
+
+/** Describes where each unit is, and whether its text appears elsewhere. Reusable. */
+final class Positions {
+    private final DistinctKeys identities = new DistinctKeys();
+    private final DistinctKeys trigrams = new DistinctKeys();
+    private int[] copies = {};
+
+    void encode(List<Content> contents, List<EncodedUnit> units, int size) {
+        addPlaces(contents, units, size);
+        addRepetitions(contents, units, size);
+    }
+
+    private static void addPlaces(List<Content> contents, List<EncodedUnit> units, int size) {
+        long length = 1;
+        long proseAfter = 0;
+        for (int i = 0; i < size; i++) {
+            length += contents.get(i).length;
+            proseAfter += prose(contents.get(i));
+        }
+        long offset = 0;
+        long proseBefore = 0;
+        for (int i = 0; i < size; i++) {
+            EncodedUnit unit = units.get(i);
+            proseAfter -= prose(contents.get(i));
+            unit.set(Input.POSITION_INDEX, (double) i / size);
+            unit.set(Input.POSITION_OFFSET, (double) offset / length);
+            unit.set(Input.POSITION_NEAR_START, 1.0 / (1 + i));
+            unit.set(Input.POSITION_NEAR_END, 1.0 / (size - i));
+            unit.set(Input.POSITION_UNITS, Scales.log(size, 150) / 3 - 1);
+            unit.set(Input.POSITION_PROSE_BEFORE, Scales.prose(proseBefore));
+            unit.set(Input.POSITION_PROSE_AFTER, Scales.prose(proseAfter));
+            offset += contents.get(i).length;
+            proseBefore += prose(contents.get(i));
+        }
+    }
+
+    private static int prose(Content content) {
+        return content.isProse() ? content.length : 0;
+    }
+
+    private void addRepetitions(List<Content> contents, List<EncodedUnit> units, int size) {
+        identities.clear(size);
+        trigrams.clear(32 * size);
+        copies = Buffers.zeroed(copies, size);
+        for (int i = 0; i < size; i++) {
+            Content content = contents.get(i);
+            units.get(i).set(Input.REPETITION_EQUAL_BEFORE, copies[identities.number(content.identity)]++ > 0);
+            int earlier = trigrams.size();
+            int repeated = 0;
+            for (int t = 0; t < content.trigramCount; t++) {
+                repeated += trigrams.number(content.trigrams[t]) < earlier ? 1 : 0;
+            }
+            units.get(i).set(Input.REPETITION_TRIGRAMS_BEFORE, repeated / (content.trigramCount + 1.0));
+        }
+        for (int i = 0; i < size; i++) {
+            units.get(i).set(Input.REPETITION_EQUAL, copies[identities.find(contents.get(i).identity)] > 1);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package org.parasift.features.internal.network;
+
+import java.util.List;
+import org.parasift.features.hash.DistinctKeys;
+import org.parasift.features.text.Buffers;
+
+/** Measures how many of each unit's words also occur in other units. Reusable. */
+final class SharedWords {
+    /** Units that are at most this far apart may be one insertion, which must not vouch for itself. */
+    static final int NEAR = 2;
+
+    private final DistinctKeys stems = new DistinctKeys();
+
+    // By the number of the stem.
+    private int[] firstUnit = {};
+    private int[] lastUnit = {};
+    private int[] proseUnits = {};
+    private int[] visitedBy = {};
+    private int[] inNext = {};
+
+    void encode(List<Content> contents, List<EncodedUnit> units, int size, int openingEnd) {
+        index(contents, size);
+        for (int i = 0; i < size; i++) {
+            for (int w = 0; i + 1 < size && w < contents.get(i + 1).words; w++) {
+                inNext[contents.get(i + 1).stemNumbers[w]] = i + 1;
+            }
+            compare(i, contents.get(i), units.get(i), openingEnd);
+        }
+    }
+
+    private void index(List<Content> contents, int size) {
+        int words = 0;
+        for (int i = 0; i < size; i++) {
+            words += contents.get(i).words;
+        }
+        stems.clear(words);
+        firstUnit = Buffers.fit(firstUnit, words);
+        lastUnit = Buffers.fit(lastUnit, words);
+        proseUnits = Buffers.zeroed(proseUnits, words);
+        visitedBy = Buffers.zeroed(visitedBy, words);
+        inNext = Buffers.zeroed(inNext, words);
+        for (int i = 0; i < size; i++) {
+            Content content = contents.get(i);
+            for (int w = 0; w < content.words; w++) {
+                int known = stems.size();
+                int stem = stems.number(content.stems[w]);
+                content.stemNumbers[w] = stem;
+                if (stem == known) {
+                    firstUnit[stem] = i;
+                }
+                if (content.isProse() && (stem == known || lastUnit[stem] != i)) {
+                    proseUnits[stem]++;
+                }
+                lastUnit[stem] = i;
+            }
+        }
+    }
+
+    private void compare(int i, Content content, EncodedUnit unit, int openingEnd) {
+        float[] numbers = unit.numbers();
+        float total = 0;
+        for (int w = 0; w < content.words; w++) {
+            int stem = content.stemNumbers[w];
+            if (visitedBy[stem] == i + 1) {
+                continue;
+            }
+            float weight = content.weights[w];
+            int otherProse = proseUnits[stem] - (content.isProse() ? 1 : 0);
+            boolean farBefore = firstUnit[stem] < i - NEAR;
+            boolean farAfter = lastUnit[stem] > i + NEAR;
+            total += weight;
+            add(numbers, Input.COHESION_ANYWHERE, firstUnit[stem] != lastUnit[stem], weight);
+            add(numbers, Input.COHESION_IN_PROSE, otherProse > 0, weight);
+            add(numbers, Input.COHESION_OFTEN_IN_PROSE, otherProse > 2, weight);
+            add(numbers, Input.COHESION_BEFORE, firstUnit[stem] < i, weight);
+            add(numbers, Input.COHESION_PREVIOUS, i > 0 && visitedBy[stem] == i, weight);
+            add(numbers, Input.COHESION_NEXT, inNext[stem] == i + 1, weight);
+            add(numbers, Input.COHESION_DISTANT, farBefore || farAfter, weight);
+            add(numbers, Input.COHESION_DISTANT_BEFORE, farBefore, weight);
+            add(numbers, Input.COHESION_DISTANT_AFTER, farAfter, weight);
+            add(numbers, Input.COHESION_OPENING, firstUnit[stem] < openingEnd, weight);
+            if (content.isName[w]) {
+                numbers[(otherProse > 0 ? Input.COHESION_SHARED_NAMES : Input.COHESION_OWN_NAMES).ordinal()]++;
+                numbers[
+                        (farBefore || farAfter ? Input.COHESION_DISTANT_NAMES : Input.COHESION_LOCAL_NAMES)
+                                .ordinal()]++;
+            }
+            visitedBy[stem] = i + 1;
+        }
+        scale(numbers, total);
+    }
+
+    private static void add(float[] numbers, Input input, boolean applies, float weight) {
+        numbers[input.ordinal()] += applies ? weight : 0;
+    }
+
+    /** Converts the sums of weights to fractions, and bounds the counts of names. */
+    private static void scale(float[] numbers, float total) {
+        for (int input = Input.COHESION_ANYWHERE.ordinal(); input <= Input.COHESION_OPENING.ordinal(); input++) {
+            numbers[input] *= 2 / (total + 1e-3f);
+        }
+        numbers[Input.COHESION_EVIDENCE.ordinal()] = total / (total + 20);
+        for (int input = Input.COHESION_SHARED_NAMES.ordinal();
+                input <= Input.COHESION_LOCAL_NAMES.ordinal();
+                input++) {
+            numbers[input] = Scales.log((long) numbers[input], 6);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package org.parasift.features.internal.network;
+
+import static org.parasift.features.hash.FeatureKeys.mix;
+
+import java.util.Arrays;
+import org.parasift.features.text.Chars;
+import org.parasift.token.TokenKind;
+import org.parasift.token.Tokenizer;
+import org.parasift.token.Tokens;
+
+/** The tokens and punctuation marks of one unit. Of a long unit, only both ends are read. Reusable. */
+final class Symbols {
+    // The shapes of tokens. That of a punctuation mark is its character, and control characters are skipped.
+    static final int LOWER_CASE = 1;
+    static final int CAPITALIZED = 2;
+    static final int UPPER_CASE = 3;
+    static final int WITHOUT_CASE = 4;
+    static final int NUMBER = 5;
+
+    private static final int HEAD = 900;
+    private static final int TAIL = 300;
+    private static final int STEM = 5;
+    private static final long MARK = 0x4D61726BL;
+
+    final Tokens tokens = new Tokens();
+    final long[] keys = new long[HEAD + TAIL];
+    final int[] shapes = new int[HEAD + TAIL];
+    final int[] starts = new int[HEAD + TAIL];
+    final int[] ends = new int[HEAD + TAIL];
+    private final int[] counts = new int['.' + 1];
+    char[] chars = {};
+    int size;
+
+    /** The unit's length, in which a character of Chinese, Japanese or Korean counts as several letters. */
+    int length;
+
+    void read(char[] text, int start, int end) {
+        chars = text;
+        size = 0;
+        length = end - start;
+        tokens.clear();
+        Arrays.fill(counts, 0);
+        if (end - start <= HEAD + TAIL) {
+            readRange(start, end);
+        } else {
+            readRange(start, start + HEAD);
+            readRange(end - TAIL, end);
+        }
+    }
+
+    /** Returns the key of the first letters of a word, which most of its inflections share. */
+    static long stem(char[] chars, int start, int end) {
+        return Tokenizer.hash(chars, start, Math.min(end, start + STEM));
+    }
+
+    /** Returns how many symbols have the shape of a token, or are a mark up to the full stop in ASCII. */
+    int count(int shape) {
+        return counts[shape];
+    }
+
+    boolean hasLongerThanStem(int symbol) {
+        return shapes[symbol] < NUMBER && ends[symbol] - starts[symbol] > STEM;
+    }
+
+    private void readRange(int start, int end) {
+        int first = tokens.size();
+        Tokenizer.standard().tokenize(chars, start, end, tokens);
+        int at = start;
+        for (int t = first; t < tokens.size(); t++) {
+            addMarks(at, tokens.start(t));
+            addToken(t);
+            at = tokens.end(t);
+        }
+        addMarks(at, end);
+    }
+
+    private void addMarks(int from, int to) {
+        for (int at = from; at < to; at++) {
+            char mark = chars[at];
+            if (mark > ' ' && !Chars.isSpace(mark)) {
+                add(mix(MARK, standard(mark)), standard(mark), at, at + 1);
+            }
+        }
+    }
+
+    /** Merges the marks that scripts and typesetters use for the same purpose. */
+    private static char standard(char mark) {
+        return switch (mark) {
+            case '“', '”', '„', '«', '»', '「', '」', '『', '』' -> '"';
+            case '‘', '’' -> '\'';
+            case '。', '।', '॥', '۔', '።', '։', '။', '។', '།', '．' -> '.';
+            case '，', '、', '،' -> ',';
+            case '？', '؟' -> '?';
+            case '！' -> '!';
+            case '：' -> ':';
+            case '（' -> '(';
+            case '）' -> ')';
+            case '–', '—' -> '-';
+            default -> mark;
+        };
+    }
+
+    private void addToken(int t) {
+        int start = tokens.start(t);
+        int end = tokens.end(t);
+        if (tokens.kind(t) == TokenKind.NUMBER) {
+            add(numberPattern(start, end), NUMBER, start, end);
+            return;
+        }
+        if (chars[start] >= '\u2E80') {
+            length += tokens.kind(t) == TokenKind.IDEOGRAPH ? 2 : end - start;
+        }
+        add(tokens.hash(t), letterCase(start, end), start, end);
+    }
+
+    /** Hashes a number with all digits alike, so that times, dates and years each have one key. */
+    private long numberPattern(int start, int end) {
+        long key = NUMBER;
+        for (int at = start; at < end; at++) {
+            key = mix(key, Chars.isDigit(chars[at]) ? '0' : chars[at]);
+        }
+        return key;
+    }
+
+    private int letterCase(int start, int end) {
+        if (Chars.isUpper(chars[start])) {
+            return end - start > 1 && Chars.isUpper(chars[end - 1]) ? UPPER_CASE : CAPITALIZED;
+        }
+        return Chars.isLower(chars[start]) ? LOWER_CASE : WITHOUT_CASE;
+    }
+
+    private void add(long key, int shape, int start, int end) {
+        keys[size] = key;
+        shapes[size] = shape;
+        counts[shape < counts.length ? shape : 0]++;
+        starts[size] = start;
+        ends[size++] = end;
+    }
+}

@@ -1,0 +1,85 @@
+package org.parasift.features.internal.network;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Encodes consecutive units: call {@link #clear}, {@link #add} each, and {@link #finish}. The work and memory per unit are
+ * bounded, whatever its length. Owned by one thread.
+ */
+public final class TextEncoder {
+    /** The length from which a unit counts as prose. */
+    public static final int PROSE = Content.PROSE;
+
+    /** Brings the pretrained vector, which has length 1, to the scale of the other inputs. */
+    private static final float VECTOR_SCALE = 2;
+
+    /** The opening of a text ends with this many units of prose. */
+    private static final int OPENING = 2;
+
+    private final SubwordVectors vectors;
+    private final Content.Vocabulary vocabulary;
+    private final Symbols symbols = new Symbols();
+    private final Positions positions = new Positions();
+    private final SharedWords sharedWords = new SharedWords();
+    private final Similarities similarities;
+    private final List<Content> contents = new ArrayList<>();
+    private final List<EncodedUnit> units = new ArrayList<>();
+    private boolean otherLanguage;
+    private int size;
+
+    public TextEncoder(SubwordVectors vectors) {
+        this.vectors = vectors;
+        this.vocabulary = new Content.Vocabulary(vectors);
+        this.similarities = new Similarities(vectors.size());
+    }
+
+    /** Starts another text. Only in one that is not English are words split into subwords. */
+    public void clear(boolean isOtherLanguage) {
+        otherLanguage = isOtherLanguage;
+        size = 0;
+    }
+
+    /** Appends a unit of normalized text. The caller sets the inputs for its syntax and its place in a line. */
+    public EncodedUnit add(char[] chars, int start, int end) {
+        if (size == units.size()) {
+            units.add(new EncodedUnit(vectors.size()));
+            contents.add(new Content(vocabulary));
+        }
+        EncodedUnit unit = units.get(size);
+        Content content = contents.get(size++);
+        unit.clear();
+        unit.set(Input.LAYOUT_OTHER_LANGUAGE, otherLanguage);
+        symbols.read(chars, start, end);
+        UnitWording.encode(symbols, unit);
+        content.read(symbols, otherLanguage);
+        for (int d = 0; d < content.vector.length; d++) {
+            unit.numbers()[Input.COUNT + d] = VECTOR_SCALE * content.vector[d];
+        }
+        return unit;
+    }
+
+    /** Compares the units with each other, given the characters of prose in the whole text that they belong to. */
+    public void finish(long prose) {
+        int openingEnd = 0;
+        for (int found = 0; found < OPENING && openingEnd < size; openingEnd++) {
+            found += contents.get(openingEnd).isProse() ? 1 : 0;
+        }
+        positions.encode(contents, units, size);
+        sharedWords.encode(contents, units, size, openingEnd);
+        similarities.encode(contents, units, size, openingEnd);
+        for (int i = 0; i < size; i++) {
+            units.get(i).set(Input.LAYOUT_PROSE, Scales.prose(prose));
+        }
+    }
+
+    /** Returns the number of units. */
+    public int size() {
+        return size;
+    }
+
+    /** Returns a unit, which is valid until the next text starts. */
+    public EncodedUnit unit(int index) {
+        return units.get(index);
+    }
+}
