@@ -11,6 +11,7 @@ module org.parasift.classify {
     exports org.parasift.classify.internal.language;
     exports org.parasift.classify.internal.markup;
     exports org.parasift.classify.internal.multilabel;
+    exports org.parasift.classify.internal.network;
     exports org.parasift.classify.internal.segmenter;
     exports org.parasift.classify.internal.template;
     exports org.parasift.classify.internal.text;

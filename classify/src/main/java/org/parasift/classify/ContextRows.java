@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.score.ContextScorer;
+import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.Page;
@@ -24,17 +25,21 @@ public final class ContextRows {
     /**
      * Creates an extractor.
      *
-     * @param model the first-stage model, which should not have been trained on the articles to open
-     * @throws IllegalArgumentException if it is not a news model of trees
+     * @param model the first-stage model, which should not have been trained on the articles to open. A network
+     *     has no first stage, so its scores in the rows are 0.
+     * @throws IllegalArgumentException if it is not a news model
      */
     public ContextRows(Model model) {
-        if (model.link() != Link.EITHER || !(model.scorer() instanceof TreeScorer tree)) {
+        if (model.link() != Link.EITHER || model.scorer() instanceof LinearScorer) {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
         this.pipeline = model.pipeline();
+        Trees first = model.trees()
+                .orElseGet(() -> Trees.builder(pipeline.extractor().columns(), new double[2])
+                        .build());
         // Without a second stage, the scorer computes every column.
-        this.scorer =
-                new TreeScorer(tree.trees(), tree.smoothing(), Optional.empty()).worker(pipeline.extractor(), page);
+        this.scorer = new TreeScorer(first.ensemble(), model.smoothing(), Optional.empty())
+                .worker(pipeline.extractor(), page);
     }
 
     /**

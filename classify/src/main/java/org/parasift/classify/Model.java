@@ -11,6 +11,7 @@ import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.ContextScorer;
 import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.weights.LinearWeights;
@@ -20,7 +21,7 @@ import org.parasift.features.Idf;
 import org.parasift.features.Knowledge;
 
 /**
- * Holds everything needed to classify: feature recipe, labels, weights or trees, calibration, thresholds and provenance.
+ * Holds everything needed to classify: feature recipe, labels, weights, trees or network, calibration, thresholds and provenance.
  * Immutable and thread-safe. Create one with {@link #linear} or {@link #trees}, or read one with {@link ModelFile}.
  */
 public final class Model {
@@ -185,12 +186,12 @@ public final class Model {
         return parts.weight(row, label);
     }
 
-    /** {@return whether this is a tree model with two labels, which {@link #fineTuned} requires} */
+    /** {@return whether this is a network or a tree model with two labels, which {@link #fineTuned} requires} */
     public boolean canBeFineTuned() {
         return scorer().canBeFineTuned(link());
     }
 
-    /** {@return the correction applied to the trees' score, if the model is fine-tuned} */
+    /** {@return the correction applied to the model's score, if the model is fine-tuned} */
     public Optional<FineTuning> fineTuning() {
         return Optional.ofNullable(parts.tuning());
     }
@@ -332,10 +333,13 @@ public final class Model {
      * Smooths one score across neighbouring paragraphs. Single texts keep their probabilities.
      *
      * @param smoothing the score and step
-     * @return a copy
-     * @throws IllegalArgumentException if this is not a tree model, or it has no such score
+     * @return a copy, or this model if it has a network, which reads the neighbouring paragraphs itself
+     * @throws IllegalArgumentException if this is a linear model, or its trees have no such score
      */
     public Model with(RunSmoothing smoothing) {
+        if (scorer() instanceof NetworkScorer) {
+            return this;
+        }
         if (!(scorer() instanceof TreeScorer tree)) {
             throw new IllegalArgumentException("run smoothing requires a tree model");
         }
@@ -351,10 +355,13 @@ public final class Model {
      * Adds second-stage trees. Single texts keep their probabilities.
      *
      * @param second trees over {@link #secondColumns} with a boilerplate score and optionally a score for unrelated text
-     * @return a copy
+     * @return a copy, or this model if it has a network, which reads the context itself
      * @throws IllegalArgumentException if the trees do not match, or this is not a news model
      */
     public Model withSecondTrees(Trees second) {
+        if (scorer() instanceof NetworkScorer) {
+            return this;
+        }
         if (!(scorer() instanceof TreeScorer tree) || link() != Link.EITHER) {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
@@ -463,14 +470,15 @@ public final class Model {
         return with(metadata.withSelfChecks(checks));
     }
 
-    /** {@return the model for plain text and Markdown in languages other than English, if any} */
+    /** {@return the separate model for plain text and Markdown in languages other than English; a network needs none} */
     public Optional<MarkupModel> otherLanguages() {
         return Optional.ofNullable(parts.otherLanguages()).map(Supplier::get);
     }
 
-    /** {@return whether there is a model for {@linkplain #otherLanguages other languages}, without loading it} */
+    /** {@return whether a network or a model for {@linkplain #otherLanguages other languages} cleans text that is not English} */
     public boolean cleansOtherLanguages() {
-        return parts.otherLanguages() != null;
+        return parts.otherLanguages() != null
+                || (scorer() instanceof NetworkScorer network && network.cleansOtherLanguages());
     }
 
     /**
@@ -524,6 +532,9 @@ public final class Model {
         ModelParts english = topic == null
                 ? parts
                 : parts.withTopic(new TopicFilter(topic.model().inOneLanguage(), topic.enabled()));
+        if (scorer() instanceof NetworkScorer network) {
+            english = english.withScorer(new NetworkScorer(network.network(), false));
+        }
         return rescored(english.withOtherLanguages(null));
     }
 

@@ -45,7 +45,7 @@ record ModelParts(
         @Nullable SegmentModel segments) {
     ModelParts {
         Generation generation = Generation.of(link, scorer);
-        if (otherLanguages != null && !generation.hasLayout()) {
+        if (otherLanguages != null && !generation.hasLayout() && generation != Generation.NETWORK) {
             throw new IllegalArgumentException(
                     "a model for other languages requires a news model with layout features");
         }
@@ -54,6 +54,10 @@ record ModelParts(
         }
         if (segments != null && generation == Generation.GENERAL) {
             throw new IllegalArgumentException("a segment model requires a news model");
+        }
+        boolean isNetwork = generation == Generation.NETWORK;
+        if (isNetwork && (segments == null || labels.size() != 2)) {
+            throw new IllegalArgumentException("a network requires two labels and a segment model");
         }
         labels = List.copyOf(labels);
         if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
@@ -70,7 +74,7 @@ record ModelParts(
                             ? "the recipe requires idf weights"
                             : "the recipe does not use idf weights");
         }
-        if (link == Link.EITHER && (labels.size() != 2 || scorer.outputs() < 2)) {
+        if (link == Link.EITHER && !isNetwork && (labels.size() != 2 || scorer.outputs() < 2)) {
             throw new IllegalArgumentException("link EITHER requires two labels and at least two scores, not "
                     + scorer.outputs() + " of " + labels);
         }
@@ -78,7 +82,7 @@ record ModelParts(
             throw new IllegalArgumentException("a topic model requires a news model with two scores");
         }
         if (tuning != null && !scorer.canBeFineTuned(link)) {
-            throw new IllegalArgumentException("fine-tuning requires a tree model with two labels");
+            throw new IllegalArgumentException("fine-tuning requires trees or a network, with two labels");
         }
         if (scorer instanceof LinearScorer linear && knowledge.idf().isPresent()) {
             scorer = new LinearScorer(linear.weights().sharing(knowledge.idf().get()));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.columns.LayoutColumns;
 import org.parasift.classify.internal.format.CalibrationSection;
@@ -17,9 +18,11 @@ import org.parasift.classify.internal.format.TemplateSection;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.language.LearnedDetector;
+import org.parasift.classify.internal.network.NetworkSection;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
@@ -30,14 +33,20 @@ import org.parasift.features.Knowledge;
 /** Reads and writes the sections of a model file. */
 final class ModelSections {
     private static final String[] TAGS = {
-        "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "TOPV", "FINE",
-        "LANG", "LGID", "SEGM", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC", "TOPV",
+        "FINE", "LANG", "LGID", "SEGM", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
+
+    /** Identifies the encoder and the passes of a network, which its structure does not show. */
+    private static final int NETWORK_GENERATION = 1;
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
+        if (model.pipeline().generation() == Generation.NETWORK) {
+            return 7;
+        }
         if (model.segmentModel()
                 .filter(segments -> segments.segmenter().dividesFirst())
                 .isPresent()) {
@@ -93,6 +102,12 @@ final class ModelSections {
                 to.writeDouble(smoothing.step());
             });
             out.optional("CTXT", tree.second().map(Ensemble::nodes), TreeSection::write);
+        } else if (model.scorer() instanceof NetworkScorer network) {
+            out.section("NETW", to -> {
+                to.writeInt(NETWORK_GENERATION);
+                to.writeBoolean(network.cleansOtherLanguages());
+                NetworkSection.write(network.network(), to);
+            });
         }
         out.optional("TOPC", model.topicFilter(), TopicFilter::write);
         out.optional("TOPV", extendedTopic(model), TopicModel::writeExtension);
@@ -143,8 +158,8 @@ final class ModelSections {
                     file.optional("LINE", MemorySections::readMemory),
                     file.optional("TEXT", TextScores::read));
             boolean trees = file.has("TREE");
-            if (trees == file.has("LINR")) {
-                throw new ModelFormatException("expected exactly one of the sections LINR and TREE");
+            if (Stream.of("LINR", "TREE", "NETW").filter(file::has).count() != 1) {
+                throw new ModelFormatException("expected exactly one of the sections LINR, TREE and NETW");
             }
             Optional<RunSmoothing> smoothing =
                     file.optional("RUNS", from -> new RunSmoothing(from.readInt("output"), from.readDouble("step")));
@@ -153,13 +168,14 @@ final class ModelSections {
                 throw new ModelFormatException(
                         "section " + (smoothing.isPresent() ? "RUNS" : "CTXT") + " without section TREE");
             }
-            Link[] link = new Link[1];
-            Scorer scorer = file.required(trees ? "TREE" : "LINR", from -> {
-                link[0] = Link.values()[from.readChoice(Link.values().length, "link")];
-                return trees
-                        ? new TreeScorer(TreeSection.readEnsemble(from), smoothing, second)
-                        : new LinearScorer(WeightSections.readWeights(from, knowledge.idf()));
-            });
+            Link[] link = {Link.EITHER};
+            Scorer scorer = file.optional("NETW", ModelSections::readNetwork)
+                    .orElseGet(() -> file.required(trees ? "TREE" : "LINR", from -> {
+                        link[0] = Link.values()[from.readChoice(Link.values().length, "link")];
+                        return trees
+                                ? new TreeScorer(TreeSection.readEnsemble(from), smoothing, second)
+                                : new LinearScorer(WeightSections.readWeights(from, knowledge.idf()));
+                    }));
             ModelMetadata metadata = readMetadata(file, labels.size());
             ModelParts parts = new ModelParts(
                     recipe,
@@ -185,6 +201,15 @@ final class ModelSections {
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static Scorer readNetwork(ModelReader from) {
+        int generation = from.readInt("network generation");
+        if (generation != NETWORK_GENERATION) {
+            throw new ModelFormatException("network generation " + generation + " is unknown to this version");
+        }
+        boolean cleansOtherLanguages = from.readChoice(2, "network languages") == 1;
+        return new NetworkScorer(NetworkSection.read(from), cleansOtherLanguages);
     }
 
     private static ModelMetadata readMetadata(ModelContainer file, int labels) {

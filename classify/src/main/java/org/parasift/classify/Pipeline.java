@@ -49,7 +49,7 @@ final class Pipeline {
                 scorer(parts),
                 generation.adjustments(
                         siteMemory, Optional.ofNullable(parts.tuning()).map(FineTuning::correction)),
-                news ? UnitScorer.TOPIC : outputs,
+                news ? Math.min(outputs, UnitScorer.TOPIC) : outputs,
                 new OutputLayer(parts.labels(), binary, parts.link(), metadata.calibration()));
         Optional<TopicFilter> topic = Optional.ofNullable(parts.topic());
         compiled = new CompiledModel(

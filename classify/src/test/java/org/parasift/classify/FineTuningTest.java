@@ -101,6 +101,6 @@ class FineTuningTest {
     void linearModelsAreRefused() {
         Model linear = Model.linear(
                 FeatureRecipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
-        assertThatThrownBy(() -> linear.fineTuned(random(1, 1))).hasMessageContaining("requires a tree model");
+        assertThatThrownBy(() -> linear.fineTuned(random(1, 1))).hasMessageContaining("requires trees or a network");
     }
 }

@@ -162,10 +162,10 @@ public final class TrainingText {
 
     private static String size(Model model) {
         String features = Figures.count(model.size(), "feature");
+        String tuned = model.fineTuning().isPresent() ? ", " + features + " fine-tuned" : "";
         return model.trees()
-                .map(trees -> Figures.count(trees.size(), "tree")
-                        + (model.fineTuning().isPresent() ? ", " + features + " fine-tuned" : ""))
-                .orElse(features);
+                .map(trees -> Figures.count(trees.size(), "tree") + tuned)
+                .orElse(model.canBeFineTuned() ? "a network" + tuned : features);
     }
 
     /** Lists the compared settings and marks the chosen ones. */

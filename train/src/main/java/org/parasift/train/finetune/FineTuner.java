@@ -32,7 +32,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.fit.Fitter;
 
 /**
- * Fine-tunes a news model on labelled articles. The trees and calibration stay as they are. A logistic regression
+ * Fine-tunes a news model on labelled articles. The network or trees and the calibration stay as they are. A logistic regression
  * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and the topic filter follows the labels: an article whose
  * paragraphs are all labelled spam is off-topic.
  *
@@ -80,7 +80,8 @@ public final class FineTuner {
      */
     public FineTuner(Model base, long seed) {
         if (!supports(base)) {
-            throw new IllegalArgumentException("fine-tuning requires a tree model whose second label is spam");
+            throw new IllegalArgumentException(
+                    "fine-tuning requires a network or a tree model whose second label is spam");
         }
         this.base = base;
         Model withoutTemplates = base.withTemplates(SiteTemplates.NONE); // they would hide the scores to correct

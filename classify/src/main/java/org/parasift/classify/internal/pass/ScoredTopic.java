@@ -19,6 +19,9 @@ final class ScoredTopic implements ArticleTopic {
     /** The spam score of an article just below the threshold: a probability of 0.9. */
     private static final double OFF_TOPIC = 2.2;
 
+    /** The log-odds of a probability of 0.9. */
+    private static final double CLEARLY_ON_TOPIC = 2.2;
+
     /** Bounds log-odds, which are infinite for probabilities of 0 and 1. */
     private static final double LIMIT = 30;
 
@@ -67,6 +70,15 @@ final class ScoredTopic implements ArticleTopic {
             set(other);
         }
         return isHigher;
+    }
+
+    /** Sets even odds, and returns true, if the story that is selected now is clearly on-topic. */
+    boolean raiseIfClearlyOnTopic() {
+        boolean isClear = scorer.logit(page, title, isStory, language) >= CLEARLY_ON_TOPIC;
+        if (isClear) {
+            setEvenOdds();
+        }
+        return isClear;
     }
 
     private void set(double newLogit) {

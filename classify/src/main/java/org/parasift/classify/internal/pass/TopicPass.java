@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Topic;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.LanguageNeutralScorer;
@@ -36,7 +37,11 @@ public final class TopicPass implements Pass {
     /** The story stands out if clear units make up this fraction of it. */
     private static final double DISTINCT = 0.75;
 
+    /** The characters at the end of a story that get a topic estimate of their own. */
+    private static final int ENDING = 800;
+
     private final TopicClassifier classifier;
+    private final boolean readsEnding;
     private final LanguageDetector detector;
     private final DecisionPolicy policy;
     private final Page page;
@@ -45,8 +50,14 @@ public final class TopicPass implements Pass {
     private final BitSet story = new BitSet();
     private final IntPredicate isStory = story::get;
 
+    /** Creates the pass. If {@code readsEnding}, a story that starts off-topic but ends clearly on-topic gets even odds. */
     public TopicPass(
-            TextModelScorer textScorer, TopicClassifier classifier, LanguageDetector detector, DecisionPolicy policy) {
+            TextModelScorer textScorer,
+            TopicClassifier classifier,
+            LanguageDetector detector,
+            DecisionPolicy policy,
+            boolean readsEnding) {
+        this.readsEnding = readsEnding;
         this.detector = detector;
         this.classifier = classifier;
         this.policy = policy;
@@ -64,6 +75,9 @@ public final class TopicPass implements Pass {
             topic.estimate(title, language);
             if (topic.isUnlikely() && table.layout() != null && !table.isAllStory()) {
                 reviseIfIndistinct(table);
+            }
+            if (readsEnding && topic.status() == Topic.Status.OFF_TOPIC) {
+                reviseByEnding(table);
             }
             table.setTopic(topic);
         } else {
@@ -108,6 +122,20 @@ public final class TopicPass implements Pass {
             story.andNot(doubtful);
             if (!topic.raiseTowardsEvenOdds()) {
                 story.or(doubtful);
+            }
+        }
+    }
+
+    /** The topic model reads mostly the start, which may be a notice before the story, such as that of a web archive. */
+    private void reviseByEnding(UnitTable table) {
+        BitSet start = (BitSet) story.clone();
+        for (int length = 0; length < ENDING && !start.isEmpty(); start.clear(start.length() - 1)) {
+            length += table.get(start.length() - 1).length();
+        }
+        if (start.stream().mapToLong(i -> table.get(i).length()).sum() >= ENDING) {
+            story.andNot(start);
+            if (!topic.raiseIfClearlyOnTopic()) {
+                story.or(start);
             }
         }
     }

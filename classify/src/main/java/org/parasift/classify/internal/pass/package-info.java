@@ -6,7 +6,7 @@
  * <ol>
  *   <li>{@code UnitLayoutPass}; for other models, {@code LayoutPass} or {@code LinePass}
  *   <li>{@code LanguagePass}
- *   <li>{@code ScoringPass}
+ *   <li>{@code ScoringPass}; for a network, {@code NetworkPass}
  *   <li>{@code PiecePass}
  *   <li>{@code TopicPass}
  *   <li>{@code PredictionPass}

@@ -67,8 +67,10 @@ public record CompiledModel(
         return language.isPresent() ? new LanguagePass(scorer.text(), language.get()) : Pass.SKIP;
     }
 
-    Pass topicPass(TextModelScorer scorer) {
-        return topic.isPresent() ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy) : Pass.SKIP;
+    Pass topicPass(TextModelScorer scorer, boolean readsEnding) {
+        return topic.isPresent()
+                ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy, readsEnding)
+                : Pass.SKIP;
     }
 
     Pass templatePass(TextModelScorer scorer) {

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.legacy.RecurringLines;
 import org.parasift.classify.internal.legacy.SegmentAnalyzer;
 import org.parasift.classify.internal.score.ContextScorer;
 import org.parasift.classify.internal.score.Correction;
+import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TextModelScorer;
@@ -38,10 +39,16 @@ public enum Generation {
     NEWS_3,
 
     /** News models of format version 4, whose second stage has {@link PlaceColumns} and also scores articles of one line. */
-    NEWS_4;
+    NEWS_4,
 
-    /** Infers the generation from the structure of a model. */
+    /** News models of format version 7, in which one network scores every language and layout. */
+    NETWORK;
+
+    /** Returns the generation of a model. Only a network stores it; that of trees is inferred from their structure. */
     public static Generation of(Link link, Scorer scorer) {
+        if (scorer instanceof NetworkScorer) {
+            return NETWORK;
+        }
         if (link != Link.EITHER || !(scorer instanceof TreeScorer trees)) {
             return GENERAL;
         }
@@ -58,7 +65,7 @@ public enum Generation {
 
     /** Returns whether the model has learned that a headline on its own is a story, but only as an article. */
     public boolean readsOneLineAsArticle() {
-        return this == NEWS_4;
+        return this == NEWS_4 || this == NETWORK;
     }
 
     /** Returns the adjustments in order; a model may have site memory and fine-tuning in any generation. */
@@ -74,14 +81,14 @@ public enum Generation {
 
     /** Creates the passes that classify the text of a scorer. */
     Passes passes(CompiledModel model, TextModelScorer scorer) {
-        return new TreePasses(this, model, scorer).create();
+        return this == NETWORK ? NetworkPasses.create(model, scorer) : new TreePasses(this, model, scorer).create();
     }
 
     /** Creates the finder for a model with a segmenter. Those of format version 5 need a second analyzer. */
     Optional<SegmentFinder> segmentFinder(
             CompiledModel model, TextModelScorer scorer, Supplier<ArticleAnalyzer> newAnalyzer) {
         return model.segmenter()
-                .map(segmenter -> segmenter.dividesFirst()
+                .map(segmenter -> this == NETWORK || segmenter.dividesFirst()
                         ? new UnitSegments(new UnitReader(segmenter, model.englishCheck()))
                         : new SegmentAnalyzer(segmenter, model.englishCheck(), model.policy(), scorer, newAnalyzer));
     }

@@ -9,6 +9,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.pass.PieceScorer;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
@@ -44,10 +45,26 @@ public final class RemovalReasons {
         if (prediction.scores().scorer().readsMarkup()) {
             return ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
         }
+        Optional<Output> kind =
+                prediction.scores().scorer().kind(prediction.scores().index());
+        if (kind.isPresent()) {
+            return ofKind(kind.get());
+        }
         if (verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
             return ofLine(prediction.explain(verdict).reasons());
         }
         return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabel);
+    }
+
+    private static String ofKind(Output kind) {
+        return switch (kind) {
+            case TEASER -> "link to other stories";
+            case BLURB -> "fits poorly with the rest of the article";
+            case REPEAT -> "repeats earlier text";
+            case BYLINE -> "byline or author note";
+            case PROMO -> "subscription or sharing prompt";
+            default -> "navigation, credit or notice";
+        };
     }
 
     private static String ofParagraph(Explanation explanation, String dropLabel) {

@@ -41,7 +41,7 @@ record TreePasses(Generation generation, CompiledModel model, TextModelScorer sc
                 model.languagePass(scorer),
                 new ScoringPass(scorer, model.languageNeutral(), model.language()),
                 segmenter.isPresent() ? new PiecePass(segmenter.get(), scorer) : Pass.SKIP,
-                model.hasTreeTopic() ? new TreeTopicPass(scorer) : model.topicPass(scorer),
+                model.hasTreeTopic() ? new TreeTopicPass(scorer) : model.topicPass(scorer, false),
                 rescoring(),
                 decision,
                 model.templatePass(scorer),
@@ -56,7 +56,7 @@ record TreePasses(Generation generation, CompiledModel model, TextModelScorer sc
             case GENERAL -> new LinePass(text);
             case NEWS_1 -> new LayoutPass(text, LegacyLayout::ofPlainText);
             case NEWS_2 -> new LayoutPass(text, LegacyLayout::ofMarkdown);
-            case NEWS_3, NEWS_4 -> {
+            default -> {
                 LineJoiner joiner = joiner();
                 yield new LayoutPass(text, article -> new Layout(article, joiner));
             }

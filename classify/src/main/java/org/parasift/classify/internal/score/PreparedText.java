@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.score;
 
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
 import org.parasift.features.Page;
@@ -16,6 +17,8 @@ public final class PreparedText {
     private final Page page = new Page();
     private @Nullable Article source;
     private @Nullable Layout layout;
+    private @Nullable UnitLayout units;
+    private boolean otherLanguage;
     private int length;
 
     public PreparedText(Tokenizer tokenizer) {
@@ -54,6 +57,24 @@ public final class PreparedText {
         source = newSource;
         layout = newLayout;
         length = newLength;
+        describe(null, false);
+    }
+
+    /** Records what a network needs to know about the open text. A single text has no units. */
+    public void describe(@Nullable UnitLayout newUnits, boolean isOtherLanguage) {
+        units = newUnits;
+        otherLanguage = isOtherLanguage;
+    }
+
+    /** Returns the units that were {@linkplain #describe recorded}, or null. */
+    @Nullable
+    UnitLayout units() {
+        return units;
+    }
+
+    /** Returns whether the text was {@linkplain #describe recorded} as not English. */
+    boolean isOtherLanguage() {
+        return otherLanguage;
     }
 
     /** Returns the paragraphs and their analyses. */

@@ -1,13 +1,15 @@
 package org.parasift.classify.internal.score;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Link;
 import org.parasift.classify.Reason;
+import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.FeatureExtractor;
 
-/** The weights or trees of a text model, which compute the raw scores of paragraphs. Immutable and thread-safe. */
+/** The weights, trees or network of a text model, which compute the raw scores of paragraphs. Immutable and thread-safe. */
 public interface Scorer {
     /** Returns the number of scores: one per label, or a single one for the second of two labels. */
     int outputs();
@@ -50,6 +52,11 @@ public interface Scorer {
         /** Returns whether the model has weights for none of a paragraph's words, and reads them only through vectors. */
         default boolean reliesOnVectors(int paragraph) {
             return false;
+        }
+
+        /** Returns the kind of boilerplate that a paragraph is most like, if the model predicts one. */
+        default Optional<Output> kind(int paragraph) {
+            return Optional.empty();
         }
 
         /** Returns whether the scored text is an error, bot-check or region-block page. */

@@ -1,10 +1,14 @@
 package org.parasift.classify.internal.score;
 
 import java.util.List;
+import java.util.Optional;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.layout.UnitLayout;
+import org.parasift.classify.internal.network.Output;
+import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.text.Layout;
 
 /** Scores the paragraphs of a {@link PreparedText} with a text model. Scoring allocates nothing. Owned by one thread. */
@@ -80,8 +84,20 @@ public final class TextModelScorer implements UnitScorer {
 
     @Override
     public Basis basis(int unit) {
+        if (text.isOtherLanguage()) {
+            return Basis.LANGUAGE_NEUTRAL;
+        }
+        UnitLayout units = text.units();
+        if (units != null && units.kind(unit) != Piece.Kind.LINE) {
+            return Basis.SEGMENT;
+        }
         Layout layout = text.layout();
         return layout != null && layout.linesIn(unit) > 1 ? Basis.JOINED_LINES : Basis.PARAGRAPH;
+    }
+
+    @Override
+    public Optional<Output> kind(int unit) {
+        return worker.kind(unit);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package org.parasift.classify.internal.score;
 
+import java.util.Optional;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.network.Output;
 
 /** Scores the units of one article, and explains these scores. The article's topic has no effect on them. */
 public interface UnitScorer {
@@ -32,6 +34,11 @@ public interface UnitScorer {
 
     /** Splits one score of a unit into the contributions of features. */
     Explanation explain(Verdict verdict, int unit, int output);
+
+    /** Returns the kind of boilerplate that a unit is most like, if the model predicts one. */
+    default Optional<Output> kind(int unit) {
+        return Optional.empty();
+    }
 
     /** Returns whether a unit's words count only through pretrained vectors, because none occurred in training. */
     default boolean reliesOnVectors(int unit) {

@@ -5,7 +5,7 @@
  * {@code LanguageNeutralScorer} and {@code UnknownLanguageScorer} for other languages, and {@code MarkupScorer} for web
  * pages.
  *
- * <p>A {@code TextModel} gets its raw scores from a {@code LinearScorer} or a {@code TreeScorer}, whose two stages
+ * <p>A {@code TextModel} gets its raw scores from a {@code LinearScorer}, a {@code NetworkScorer} or a {@code TreeScorer}, whose two stages
  * {@code ContextScorer} runs. Each {@code ScoreAdjustment} changes them, and the {@code OutputLayer} converts them to
  * probabilities.
  */

@@ -318,8 +318,9 @@ public final class ExplainCommand extends BaseCommand {
         if (!facts.isEmpty()) {
             text.append("context: " + String.join("; ", facts) + "\n");
         }
-        // The second stage scores boilerplate and text from unrelated articles together.
-        boolean both = why.output() == 0 && read.secondTrees().isPresent();
+        // A network or a second stage scores boilerplate and text from unrelated articles together.
+        boolean both = why.output() == 0
+                && (read.trees().isEmpty() || read.secondTrees().isPresent());
         boolean several = read.link() == Link.EITHER && why.output() < TAKEN_FOR.size() && !both;
         String takenFor = several ? ", as " + TAKEN_FOR.get(why.output()) : "";
         new ContributionList(reasons)

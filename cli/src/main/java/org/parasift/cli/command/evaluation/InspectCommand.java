@@ -94,7 +94,7 @@ public final class InspectCommand extends BaseCommand {
         }
         String size = model.trees()
                 .map(trees -> trees.columns().size() + " columns under " + Figures.count(trees.size(), "tree"))
-                .orElseGet(() -> Integer.toString(model.size()));
+                .orElseGet(() -> model.canBeFineTuned() ? "read by a network" : Integer.toString(model.size()));
         String spam = model.policy().dropLabel();
         StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
                 + ModelOption.bytes(model).length + " bytes"
@@ -154,6 +154,8 @@ public final class InspectCommand extends BaseCommand {
             if (model.fineTuning().isEmpty()) {
                 return;
             }
+        } else if (model.canBeFineTuned() && model.fineTuning().isEmpty()) {
+            return; // a network has no weights per feature
         }
         Map<Long, Integer> rowOf = new TreeMap<>();
         for (int row = 0; row < model.size(); row++) {

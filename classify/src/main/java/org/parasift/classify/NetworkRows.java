@@ -1,0 +1,99 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.parasift.classify.internal.language.EnglishCheck;
+import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.UnitLayout;
+import org.parasift.classify.internal.layout.UnitReader;
+import org.parasift.classify.internal.network.Network;
+import org.parasift.classify.internal.network.NetworkInputs;
+import org.parasift.classify.internal.network.UnitRow;
+import org.parasift.classify.internal.network.Window;
+import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Knowledge;
+import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.text.Article;
+
+/**
+ * Extracts the training rows of a network, and puts the result into a model. Only {@code parasift train --shipped} needs it;
+ * its rows and networks are internal, and may change in any release. Not thread-safe.
+ */
+public final class NetworkRows {
+    private final Model parts;
+    private final EnglishCheck english;
+    private final UnitReader reader;
+    private final NetworkInputs inputs;
+
+    /**
+     * Creates an extractor.
+     *
+     * @param parts a model with the language identifier and the segment model that the network is to work with
+     * @param vectors the pretrained vectors
+     */
+    public NetworkRows(Model parts, SubwordVectors vectors) {
+        this.parts = parts;
+        this.english = parts.languageIdModel().orElseThrow().detector().englishCheck();
+        this.reader = new UnitReader(parts.segmentModel().orElseThrow().segmenter(), english);
+        this.inputs = new NetworkInputs(vectors);
+    }
+
+    /**
+     * Divides and encodes an article as a classifier does.
+     *
+     * @param article the article
+     * @return the rows of each window
+     */
+    public List<List<UnitRow>> extract(Article article) {
+        UnitLayout units = reader.read(article, true);
+        char[] chars = units.layout().article().text().toCharArray();
+        int size = units.layout().article().paragraphs().size();
+        boolean otherLanguage = english.measure(chars, 0, chars.length).isOther();
+        long prose = NetworkInputs.prose(units);
+        int[] starts = new int[size];
+        int[] ends = new int[size];
+        for (Span span : units.spans()) {
+            if (span.role() == Span.Role.CONTENT) {
+                starts[span.unit()] = ends[span.unit()] == 0 ? span.start() : starts[span.unit()];
+                ends[span.unit()] = span.end();
+            }
+        }
+        List<List<UnitRow>> windows = new ArrayList<>();
+        for (int next = 0; next < size; next = Window.of(next, size).scoredEnd()) {
+            Window window = Window.of(next, size);
+            inputs.encode(units, chars, window, otherLanguage, prose);
+            List<UnitRow> rows = new ArrayList<>();
+            for (int i = window.start(); i < window.end(); i++) {
+                rows.add(new UnitRow(inputs.unit(i - window.start()).copy(), starts[i], ends[i], window.scores(i)));
+            }
+            windows.add(rows);
+        }
+        return windows;
+    }
+
+    /**
+     * Creates a model without calibration.
+     *
+     * @param network a network that was trained on this extractor's rows
+     * @param recipe the features that fine-tuning may use
+     * @return a model with the network, the language identifier, the line repair and any topic model
+     */
+    public Model model(Network network, FeatureRecipe recipe) {
+        ModelParts own = new ModelParts(
+                recipe,
+                parts.labels(),
+                Link.EITHER,
+                new NetworkScorer(network, true),
+                Knowledge.NONE,
+                parts.topicFilter().orElse(null),
+                null,
+                null,
+                Set.of(),
+                SiteTemplates.NONE,
+                parts.languageIdModel().orElseThrow(),
+                parts.segmentModel().orElseThrow());
+        return new Model(own, ModelMetadata.NONE);
+    }
+}

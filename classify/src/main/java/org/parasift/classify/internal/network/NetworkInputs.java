@@ -1,0 +1,82 @@
+package org.parasift.classify.internal.network;
+
+import java.util.List;
+import org.parasift.classify.internal.layout.UnitLayout;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.LineForm;
+import org.parasift.features.internal.network.EncodedUnit;
+import org.parasift.features.internal.network.Input;
+import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.network.TextEncoder;
+import org.parasift.text.Paragraph;
+
+/** Encodes the units of a text with what its layout shows about them. Owned by one thread. */
+@SuppressWarnings("exports") // exported only for Parasift's other jars
+public final class NetworkInputs {
+    private final TextEncoder encoder;
+
+    public NetworkInputs(SubwordVectors vectors) {
+        this.encoder = new TextEncoder(vectors);
+    }
+
+    /** Counts the characters of the units that are long enough to be prose. */
+    public static long prose(UnitLayout units) {
+        long prose = 0;
+        for (Paragraph unit : units.layout().article().paragraphs()) {
+            prose += unit.length() >= TextEncoder.PROSE ? unit.length() : 0;
+        }
+        return prose;
+    }
+
+    /**
+     * Encodes a window of an article.
+     *
+     * @param chars the text of the layout's article
+     * @param prose the result of {@link #prose}
+     */
+    public void encode(UnitLayout units, char[] chars, Window window, boolean otherLanguage, long prose) {
+        encoder.clear(otherLanguage);
+        List<Paragraph> paragraphs = units.layout().article().paragraphs();
+        for (int i = window.start(); i < window.end(); i++) {
+            EncodedUnit unit = encoder.add(
+                    chars, paragraphs.get(i).start(), paragraphs.get(i).end());
+            describeSyntax(units.layout(), i, unit);
+            if (units.kind(i) != Piece.Kind.LINE) {
+                describePiece(units, i, unit);
+            }
+        }
+        encoder.finish(prose);
+    }
+
+    /** Encodes a text as an article of one unit. */
+    public void encode(char[] chars, int length) {
+        encoder.clear(false);
+        encoder.add(chars, 0, length);
+        encoder.finish(length >= TextEncoder.PROSE ? length : 0);
+    }
+
+    private static void describeSyntax(Layout layout, int index, EncodedUnit unit) {
+        LineForm form = LineForm.at(index, layout.forms());
+        unit.set(Input.LAYOUT_ONLY_LINKS, form == LineForm.LINKS);
+        unit.set(Input.LAYOUT_HEADLINE, form == LineForm.HEADLINE);
+        unit.set(Input.LAYOUT_SUBHEADING, layout.isSubheading(index));
+        unit.set(Input.LAYOUT_TABLE, layout.isTable(index));
+    }
+
+    private static void describePiece(UnitLayout units, int index, EncodedUnit unit) {
+        List<Piece> pieces = units.pieces();
+        Piece piece = pieces.get(index);
+        unit.set(piece.kind() == Piece.Kind.ATTACHED ? Input.LAYOUT_ATTACHED : Input.LAYOUT_FLATTENED, true);
+        unit.set(Input.LAYOUT_CONTINUES_LINE, piece.start() > 0);
+        unit.set(
+                Input.LAYOUT_LINE_CONTINUES,
+                index + 1 < pieces.size() && pieces.get(index + 1).line() == piece.line());
+        unit.set(Input.LAYOUT_CONTINUES_SENTENCE, units.tied().get(index));
+    }
+
+    /** Returns a unit of the encoded window, counted from its start. */
+    public EncodedUnit unit(int index) {
+        return encoder.unit(index);
+    }
+}

@@ -1,0 +1,52 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.internal.layout.UnitReader;
+import org.parasift.classify.internal.pass.DecisionPass;
+import org.parasift.classify.internal.pass.ErrorPagePass;
+import org.parasift.classify.internal.pass.LineResultPass;
+import org.parasift.classify.internal.pass.NetworkPass;
+import org.parasift.classify.internal.pass.RepeatPass;
+import org.parasift.classify.internal.pass.ScoringPass;
+import org.parasift.classify.internal.pass.UnitLayoutPass;
+import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.Pass;
+
+/** Lists the passes of a model with a network. */
+final class NetworkPasses {
+    private NetworkPasses() {}
+
+    static Passes create(CompiledModel model, TextModelScorer scorer) {
+        boolean cleansOtherLanguages = ((NetworkScorer) model.text().scorer()).cleansOtherLanguages()
+                || model.languageNeutral().isPresent();
+        DecisionPass decision = new DecisionPass(model.policy(), model.topicPolicy(), false);
+        List<Pass> rescoring = new ArrayList<>(List.of(new ErrorPagePass(scorer)));
+        if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
+            rescoring.add(new RepeatPass(scorer, cleansOtherLanguages));
+        }
+        return new Passes(
+                new UnitLayoutPass(
+                        scorer.text(), new UnitReader(model.segmenter().orElseThrow(), model.englishCheck())),
+                model.languagePass(scorer),
+                scoring(model, scorer, cleansOtherLanguages),
+                Pass.SKIP,
+                model.topicPass(scorer, true),
+                rescoring,
+                decision,
+                model.templatePass(scorer),
+                new LineResultPass(scorer, decision));
+    }
+
+    /** A caller can still give other languages trees of their own, with {@code Model.withOtherLanguages}. */
+    private static Pass scoring(CompiledModel model, TextModelScorer scorer, boolean cleansOtherLanguages) {
+        Pass network = new NetworkPass(scorer, cleansOtherLanguages);
+        if (model.languageNeutral().isEmpty()) {
+            return network;
+        }
+        Pass trees = new ScoringPass(scorer, model.languageNeutral(), model.language());
+        return table -> (table.isOtherLanguage() ? trees : network).run(table);
+    }
+}
