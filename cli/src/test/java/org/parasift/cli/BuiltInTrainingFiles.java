@@ -43,6 +43,27 @@ final class BuiltInTrainingFiles {
             segments.pieces.rounds = 5
             """;
 
+    /** Settings for a tiny network, in place of the trees. */
+    static final String SMALL_NETWORK = """
+            network.epochs = 6
+            network.folds = 2
+            network.table-size = 4096
+            network.vector-size = 32
+            network.state-size = 16
+            network.batch-size = 50
+            network.edits.english-count = 40
+            network.edits.unknown-language-count = 5
+            network.edits.attachment-count = 5
+            network.edits.paywall-count = 2
+            network.synthetic.splice-count = 10
+            network.synthetic.layout-count = 10
+            network.synthetic.page-count = 2
+            network.synthetic.damage-count = 10
+            network.synthetic.written-count = 2
+            network.synthetic.list-count = 2
+            network.synthetic.sentence-count = 2
+            """;
+
     private static final List<String> TOPICS = List.of("sport", "treaty", "tariff", "border");
     private static final String LABEL_HEADER = "article,paragraph,label,kind,sure\n";
     private static final int PARAGRAPHS = 9;
@@ -70,7 +91,7 @@ final class BuiltInTrainingFiles {
         }
         write(folder.resolve("topics/news-pool.jsonl.xz"), lines(12, i -> files.topicArticle("pool", i)));
         write(folder.resolve("topics/multi-pool.jsonl.xz"), lines(2, i -> files.article("multi", i)));
-        for (String name : List.of("sib200-train", "text-multi")) {
+        for (String name : List.of("sib200-train", "text-multi", "more-pool")) {
             write(folder.resolve("languages/" + name + ".jsonl.xz"), lines(20, BuiltInTrainingFiles::germanSentence));
         }
         return folder;
@@ -93,6 +114,9 @@ final class BuiltInTrainingFiles {
         }
         for (String name : List.of("english/news-pool", "other-languages/multi-pool", "other-languages/text-multi")) {
             write(folder.resolve("selected/" + name + ".csv"), LABEL_HEADER);
+        }
+        for (String name : List.of("more-pool", "multi-pool", "text-multi", "text-news")) {
+            write(folder.resolve("languages/drawn/" + name + ".csv"), LABEL_HEADER);
         }
         write(folder.resolve("languages/test-sites.txt"), "");
         write(folder.resolve("languages/written.txt"), "de promo Jetzt abonnieren\nde heading Hintergrund\n");

@@ -42,6 +42,18 @@ final class BuiltInStages {
     /** Starts the manifest keys of the metrics on the {@link HeldOutSets}. */
     private static final String SET_SCORES = "scores.set.";
 
+    private static final List<String> TREE_SECTIONS = List.of(
+            "folds",
+            "omitted-rules",
+            "word-vectors",
+            "text-scores",
+            "first-stage",
+            "second-stage",
+            "calibration",
+            "pruning",
+            "other-languages",
+            "segments");
+
     private final TrainingFiles files;
     private final LabelFiles labels;
     private final Settings settings;
@@ -69,6 +81,17 @@ final class BuiltInStages {
 
     /** Trains the model. */
     Model run() throws IOException {
+        if (trainsNetwork()) {
+            Model topic = topic();
+            Model identifier = identifier();
+            Model model = new NetworkStage(files, labels, settings, cache, identifier, progress).model();
+            reportScores(model);
+            Map<String, String> manifest = new TreeMap<>(model.manifest());
+            manifest.putAll(topic.manifest());
+            manifest.putAll(identifier.manifest());
+            manifest.putAll(settings.without("markup").manifest());
+            return withTopic(model, topic).withManifest(manifest).withGolden(Fitter.GOLDEN);
+        }
         Parts parts = parts();
         SegmentModel segments =
                 parts.segments.get(parts.segments.size() - 1).segmentModel().orElseThrow();
@@ -77,6 +100,11 @@ final class BuiltInStages {
 
     /** Returns a function from a site to the model of the fold that holds it out. */
     Function<String, Model> heldOutModels() throws IOException {
+        if (trainsNetwork()) {
+            Model topic = topic();
+            return new NetworkStage(files, labels, settings, cache, identifier(), progress)
+                    .heldOutModels(model -> withTopic(model, topic));
+        }
         Parts parts = parts();
         NewsFolds folds = folds(Stage.SEGMENTS.select(settings));
         List<Model> models = parts.segments.subList(0, folds.folds()).stream()
@@ -86,11 +114,37 @@ final class BuiltInStages {
         return site -> models.get(folds.foldOfAnySite(NewsExamples.domain(site)));
     }
 
+    /** Returns whether the settings ask for a network, and warns about changed ones that concern the trees. */
+    private boolean trainsNetwork() {
+        if (settings.integer("network.epochs") == 0) {
+            return false;
+        }
+        Map<String, String> changed = settings.only(TREE_SECTIONS).manifest();
+        changed.entrySet().removeAll(Settings.defaults().manifest().entrySet());
+        if (!changed.isEmpty()) {
+            progress.accept("warning: most of these settings concern only the trees, which network.epochs = 0 trains: "
+                    + String.join(", ", changed.keySet()).replace("settings.", ""));
+        }
+        return true;
+    }
+
+    private static Model withTopic(Model model, Model topic) {
+        return model.withTopicModel(topic.topicModel().orElseThrow());
+    }
+
+    private Model topic() throws IOException {
+        return Stage.TOPIC_MODEL.run(cache, settings, files.hashes(), StageCodecs.MODEL, this::topicModel);
+    }
+
+    private Model identifier() throws IOException {
+        return Stage.LANGUAGE_IDENTIFIER.run(
+                cache, settings, files.hashes(), StageCodecs.MODEL, this::languageIdentifier);
+    }
+
     /** The short stages come first, so that a fault in their data shows early. */
     private Parts parts() throws IOException {
-        Model topic = Stage.TOPIC_MODEL.run(cache, settings, files.hashes(), StageCodecs.MODEL, this::topicModel);
-        Model identifier = Stage.LANGUAGE_IDENTIFIER.run(
-                cache, settings, files.hashes(), StageCodecs.MODEL, this::languageIdentifier);
+        Model topic = topic();
+        Model identifier = identifier();
         // Later stages depend only on what the reader has used, and so not on the topic model's files.
         SortedMap<String, String> dataKey =
                 Stage.DATA.run(cache, settings, files.hashes(), StageCodecs.HASHES, own -> DataKey.of(data()));
@@ -275,7 +329,7 @@ final class BuiltInStages {
             }
         });
         manifest.putAll(scraperOutputHash());
-        manifest.putAll(settings.without("markup").manifest());
+        manifest.putAll(settings.without("markup").without("network").manifest());
         return model.withManifest(manifest).withGolden(Fitter.GOLDEN);
     }
 }

@@ -89,7 +89,8 @@ public final class BuiltInTraining {
             Optional<Path> cacheFolder,
             Consumer<String> progress)
             throws IOException {
-        TrainingFiles files = TrainingFiles.check(folder, labelFolder, labels.paragraphs(), progress);
+        TrainingFiles files = TrainingFiles.check(
+                folder, labelFolder, labels.paragraphs(), settings.integer("network.epochs") > 0, progress);
         Optional<Path> property =
                 Optional.ofNullable(System.getProperty(FOLD_MODELS)).map(Path::of);
         StageCache cache = StageCache.in(cacheFolder.or(() -> property), progress);

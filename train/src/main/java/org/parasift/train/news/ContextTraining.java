@@ -164,11 +164,6 @@ public final class ContextTraining {
         List<String> titles = NewsData.everyNth(all.headlines(), 2, NewsData.HEADLINE_SHARE);
         NewsData held = all.with(folds.labelled(fold), folds.pages(fold), folds.raw(fold), titles);
         SplicingPool pool = SplicingPool.of(held, settings);
-        List<String> siteLines = held.rows().stream()
-                .filter(row -> row.sure() == Sure.YES && SITE_LINES.contains(row.kind()))
-                .map(Example::text)
-                .distinct()
-                .toList();
         long own = seed + fold;
         int splices = settings.integer("second-stage.splice-count");
         table.addSpliced(
@@ -176,7 +171,7 @@ public final class ContextTraining {
 
         int layouts = settings.integer("second-stage.layout-count");
         double layoutWeight = settings.number("second-stage.layout-weight");
-        table.add(SyntheticLayouts.make(layoutSources(pool, siteLines), layouts, own), row -> layoutWeight);
+        table.add(SyntheticLayouts.make(layoutSources(pool, held), layouts, own), row -> layoutWeight);
 
         NewsData withTitles = all.with(held.labelled(), held.pages(), all.raw(), titles);
         int damaged = settings.integer("second-stage.damage.count");
@@ -190,7 +185,12 @@ public final class ContextTraining {
                 settings.number("second-stage.page-weight"));
     }
 
-    private static SyntheticLayouts.Sources layoutSources(SplicingPool pool, List<String> siteLines) {
+    static SyntheticLayouts.Sources layoutSources(SplicingPool pool, NewsData data) {
+        List<String> siteLines = data.rows().stream()
+                .filter(row -> row.sure() == Sure.YES && SITE_LINES.contains(row.kind()))
+                .map(Example::text)
+                .distinct()
+                .toList();
         return new SyntheticLayouts.Sources(
                 stories(pool.hosts()), stories(pool.alike()), stories(pool.others()), pool.titles(), siteLines);
     }

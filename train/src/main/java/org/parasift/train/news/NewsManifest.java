@@ -17,6 +17,13 @@ final class NewsManifest {
 
     /** Returns a mutable map of the entries that every news model has. */
     static Map<String, String> of(NewsData data, NewsSettings settings, long seed) {
+        Map<String, String> manifest = ofData(data, seed);
+        manifest.put("settings", settings.toString());
+        return manifest;
+    }
+
+    /** Returns those of them that do not describe trees. */
+    static Map<String, String> ofData(NewsData data, long seed) {
         Map<String, String> manifest = new TreeMap<>(Fitter.versions());
         data.hashes().forEach((file, hash) -> manifest.put("data.sha256." + file, hash));
         manifest.put("data.articles", Integer.toString(articles(data.labelled()).size()));
@@ -24,7 +31,6 @@ final class NewsManifest {
         manifest.put("data.raw", Integer.toString(data.raw().size()));
         manifest.put(Evaluation.SKETCHES, Sketches.of(articles(data.rows())).toString());
         manifest.put("seed", Long.toString(seed));
-        manifest.put("settings", settings.toString());
         return manifest;
     }
 

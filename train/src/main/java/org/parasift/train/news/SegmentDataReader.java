@@ -2,6 +2,7 @@ package org.parasift.train.news;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.io.internal.markup.PageBlocks;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Hashes;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.builtin.WebPages;
@@ -47,8 +49,8 @@ final class SegmentDataReader {
     /** The output of real scrapers for some of the {@link WebPages#FILES}. */
     static final String SCRAPED = "html/scraped-dev.jsonl.xz";
 
-    /** The scrapers in that file that merge lines. Labels from ground truth do harm to text with correct lines. */
-    private static final Set<String> MERGING_SCRAPERS = Set.of("get_text", "get_text space", "p space");
+    /** The scrapers in that file that keep the lines, and write no Markdown. */
+    private static final Set<String> LINE_SCRAPERS = Set.of("p newline", "inscriptis", "trafilatura", "newspaper");
 
     private SegmentDataReader() {}
 
@@ -88,7 +90,7 @@ final class SegmentDataReader {
                         .filter(OtherLanguageTraining.Text::isScraped)
                         .map(text -> LabelledLines.of(text.rows()))
                         .toList(),
-                scraped(folder, webPages, otherLanguages.testSites()),
+                scraped(folder, webPages, otherLanguages.testSites(), Set.of()),
                 brokenPages(webPages),
                 attachments(data.headlines(), settings),
                 representative,
@@ -128,12 +130,21 @@ final class SegmentDataReader {
         return pages.stream().filter(page -> !testSites.contains(site(page))).toList();
     }
 
-    private static List<ScrapedPage> scraped(Path folder, List<JsonNode> pages, Set<String> testSites)
+    /** Returns the pages with merged lines that train the segmenter, and those of some scrapers that keep the lines. */
+    static List<ScrapedPage> scrapedForNetwork(Path folder, Set<String> testSites, Map<String, String> hashes)
             throws IOException {
+        hashes.put(
+                String.valueOf(Path.of(SCRAPED).getFileName()),
+                Hashes.sha256(Files.readAllBytes(folder.resolve(SCRAPED))));
+        return scraped(folder, webPages(folder, testSites), testSites, LINE_SCRAPERS);
+    }
+
+    private static List<ScrapedPage> scraped(
+            Path folder, List<JsonNode> pages, Set<String> testSites, Set<String> others) throws IOException {
         Map<String, Map<String, String>> textsOfPage = new HashMap<>();
         JsonLines.read(folder.resolve(SCRAPED), List.of("id", "scraper"), new HashMap<>(), (text, line) -> {
             String scraper = text.path("scraper").asText();
-            if (MERGING_SCRAPERS.contains(scraper)) {
+            if (ScrapedPage.MERGING_SCRAPERS.contains(scraper) || others.contains(scraper)) {
                 textsOfPage
                         .computeIfAbsent(text.path("id").asText(), id -> new TreeMap<>())
                         .put(scraper, text.path("text").asText());

@@ -60,6 +60,15 @@ class TrainingFilesTest {
     }
 
     @Test
+    void onlyANetworkNeedsItsFilesAndTheManifestHasTheirHashes() throws IOException {
+        assertThatThrownBy(() -> TrainingFiles.check(data, PROJECT_LABELS, List.of(), true, warnings::add))
+                .hasMessageContaining(data + " lacks languages/more-pool.jsonl.xz");
+        Files.createFile(data.resolve("languages/more-pool.jsonl.xz"));
+        TrainingFiles.check(data, PROJECT_LABELS, List.of(), true, warnings::add);
+        assertThat(warnings).hasSize(dataFiles().size() + 1).last().asString().contains("network-data.csv");
+    }
+
+    @Test
     void allMissingFilesAreNamedAtOnce() throws IOException {
         Files.delete(data.resolve("fresh-pages.csv"));
         Files.delete(data.resolve("html/html-more.jsonl.xz"));

@@ -29,6 +29,9 @@ public final class SelectedArticles {
     /** The subfolder for articles in other languages. */
     public static final String OTHER_LANGUAGES = "selected/other-languages";
 
+    /** The subfolder for articles in other languages that were drawn at random, in the same form. Only a network uses them. */
+    public static final String DRAWN = "languages/drawn";
+
     private static final String SUFFIX = ".jsonl.xz";
 
     /** The pages that the extractors read. The output of an extractor has no site or language of its own. */
@@ -37,6 +40,7 @@ public final class SelectedArticles {
     private static final List<String> DATA_FILES = List.of(
             "text-news",
             "languages/text-multi",
+            "languages/more-pool",
             "html/dev-trafilatura",
             "html/dev-readability",
             "html/html-more",
@@ -48,7 +52,7 @@ public final class SelectedArticles {
     /**
      * Joins the labels in a subfolder with their texts. Throws {@link InputException} if a label does not match a paragraph.
      *
-     * @param subfolder {@link #ENGLISH} or {@link #OTHER_LANGUAGES}; label folders of earlier versions have neither
+     * @param subfolder {@link #ENGLISH}, {@link #OTHER_LANGUAGES} or {@link #DRAWN}; label folders of earlier versions lack them
      * @param hashes receives the SHA-256 hash of every file read
      */
     public static List<LanguageText> read(Path data, Path labels, String subfolder, Map<String, String> hashes)

@@ -23,7 +23,10 @@ public enum Stage {
     FIRST_STAGE(WORD_VECTORS, "folds", "text-scores", "first-stage"),
     SECOND_STAGE(FIRST_STAGE, "second-stage"),
     CALIBRATION(SECOND_STAGE, "calibration"),
-    SEGMENTS(CALIBRATION, "language-id", "other-languages", "omitted-rules", "segments");
+    SEGMENTS(CALIBRATION, "language-id", "other-languages", "omitted-rules", "segments"),
+
+    /** Replaces the stages after {@link #DATA}, and shares their generators of synthetic articles. */
+    NETWORK(WORD_VECTORS, "first-stage", "second-stage", "other-languages", "calibration", "network");
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
     private final List<String> sections;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Prose;
 import org.parasift.train.news.internal.examples.SourceTexts;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
@@ -23,6 +24,8 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
  * generates news briefs. The same data and seed give the same rows.
  */
 public final class SyntheticDamage extends DraftEditor {
+    private static final String DAMAGED = "damaged-";
+
     /** The articles' own headlines, by ID. */
     private final Map<String, String> headlines;
 
@@ -45,7 +48,7 @@ public final class SyntheticDamage extends DraftEditor {
         SyntheticDamage maker = new SyntheticDamage(data, seed);
         List<Example> rows = new ArrayList<>();
         for (int i = 0; i < count && maker.canGenerate(); i++) {
-            rows.addAll(maker.article("damaged-" + i));
+            rows.addAll(maker.article(DAMAGED + i));
             if (i % briefInterval == 0) {
                 rows.addAll(maker.brief("brief-" + i));
             }
@@ -67,6 +70,12 @@ public final class SyntheticDamage extends DraftEditor {
             rows.addAll(i % briefInterval == 0 ? maker.brief("brief-" + i) : maker.withPassage("passage-" + i));
         }
         return rows;
+    }
+
+    /** Returns whether the rows of a generated article are an error page. */
+    public static boolean isErrorPage(List<Example> article) {
+        return article.get(0).article().id().startsWith(DAMAGED)
+                && article.stream().allMatch(NewsExamples::isSpam);
     }
 
     private boolean canGenerate() {

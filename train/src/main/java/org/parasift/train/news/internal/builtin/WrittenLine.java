@@ -50,6 +50,8 @@ public record WrittenLine(String language, Kind kind, String text) {
     }
 
     public SyntheticParagraph paragraph() {
-        return kind.spam ? SyntheticParagraph.spam(text) : SyntheticParagraph.own(text);
+        return kind.spam
+                ? SyntheticParagraph.spam(text, kind.name().toLowerCase(Locale.ROOT))
+                : SyntheticParagraph.own(text);
     }
 }

@@ -20,5 +20,14 @@ public final class Kinds {
     /** A line in a footer, an author box, an appeal or a legal notice. */
     public static final String NOTICE = "notice";
 
+    /** An author's name or biography. */
+    public static final String BYLINE = "byline";
+
+    /** A story paragraph that may have boilerplate attached, so the labels of its parts are unknown. */
+    public static final String MIXED = "mixed";
+
+    /** A line of an error or bot-check page. */
+    public static final String ERROR = "error";
+
     private Kinds() {}
 }

@@ -23,6 +23,11 @@ public final class Attachments {
 
     private Attachments() {}
 
+    /** Returns whether a paragraph ends with a credit. */
+    public static boolean hasCredit(String text) {
+        return BEFORE_CREDIT.matcher(text).find();
+    }
+
     /** Makes each credit at the end of a paragraph a paragraph of boilerplate. */
     public static LabelledLines withCreditsApart(LabelledLines article) {
         List<String> texts = new ArrayList<>();

@@ -1,0 +1,211 @@
+package org.parasift.train.news;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import org.parasift.classify.LanguageIdModel;
+import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.builtin.LanguageText;
+import org.parasift.train.news.internal.builtin.OtherLanguageData;
+import org.parasift.train.news.internal.builtin.SelectedArticles;
+import org.parasift.train.news.internal.builtin.SyntheticDamage;
+import org.parasift.train.news.internal.builtin.SyntheticLayouts;
+import org.parasift.train.news.internal.builtin.SyntheticPages;
+import org.parasift.train.news.internal.builtin.SyntheticScrapes;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.WrittenTexts;
+import org.parasift.train.news.internal.network.LabelledText;
+import org.parasift.train.news.internal.network.NetworkData;
+import org.parasift.train.news.internal.network.NetworkData.Story;
+
+/** Collects the texts that train a network. None is from a site of the test sets. */
+final class NetworkDataReader {
+    /** The files whose articles in other languages supply the headlines and leads of other stories. */
+    private static final List<String> STORY_FILES = List.of(
+            RecentArticles.FILE,
+            "languages/text-multi.jsonl.xz",
+            "languages/more-pool.jsonl.xz",
+            "topics/multi-pool.jsonl.xz",
+            "html/html-dev.jsonl.xz",
+            "html/html-more.jsonl.xz");
+
+    /** The file with government transcripts, and their origin in it. */
+    private static final String TRANSCRIPT_FILE = "topics/news-pool.jsonl.xz";
+
+    private static final String TRANSCRIPT_ORIGIN = "brian14708/wh-briefings";
+    private static final int MIN_TRANSCRIPT_LINES = 20;
+
+    private final Path folder;
+    private final NewsData english;
+    private final LanguageIdModel identifier;
+    private final Settings settings;
+    private final Set<String> testSites = new HashSet<>();
+    private final SortedMap<String, String> hashes = new TreeMap<>();
+    private final List<LabelledText> drawn = new ArrayList<>();
+    private final List<LabelledText> selected = new ArrayList<>();
+    private final List<LabelledText> webPages = new ArrayList<>();
+    private final List<LabelledText> synthetic = new ArrayList<>();
+
+    NetworkDataReader(Path folder, NewsData english, LanguageIdModel identifier, Settings settings) {
+        this.folder = folder;
+        this.english = english;
+        this.identifier = identifier;
+        this.settings = settings;
+    }
+
+    NetworkData read(LabelFiles labels) throws IOException {
+        RecentArticles recent = RecentArticles.read(folder, labels);
+        OtherLanguageData other = OtherLanguageData.read(
+                folder, labels.topicFolder(), recent.otherLanguages(), recent.testSites(), settings);
+        testSites.addAll(other.testSites());
+        addEnglish();
+        addOtherLanguages(labels, other);
+        addEnglishSynthetic();
+        addOtherSynthetic(new SyntheticScrapes(other, settings));
+        other.manifest().forEach((key, hash) -> hashes.put(key.substring(OtherLanguageData.HASH.length()), hash));
+        return new NetworkData(
+                drawn,
+                selected,
+                webPages,
+                SegmentDataReader.scrapedForNetwork(folder, testSites, hashes),
+                synthetic,
+                stories(),
+                transcripts(),
+                hashes);
+    }
+
+    private void addEnglish() {
+        for (List<Example> rows : Example.byArticle(english.labelled()).values()) {
+            (english.isChosen(rows.get(0)) ? selected : drawn)
+                    .add(LabelledText.of(rows, LanguageDetector.ENGLISH, row -> 1));
+        }
+        for (List<Example> rows : Example.byArticle(english.pages()).values()) {
+            if (!WrittenTexts.isWritten(rows.get(0))) {
+                (NewsExamples.isWebPage(rows.get(0)) ? webPages : selected)
+                        .add(LabelledText.of(rows, LanguageDetector.ENGLISH, row -> 1));
+            }
+        }
+    }
+
+    private void addOtherLanguages(LabelFiles labels, OtherLanguageData other) throws IOException {
+        List<LanguageText> texts = new ArrayList<>(other.texts());
+        Set<String> hard = new HashSet<>();
+        if (labels.topicFolder().isPresent()) {
+            Path root = labels.topicFolder().get();
+            texts.addAll(SelectedArticles.read(folder, root, SelectedArticles.DRAWN, hashes));
+            SelectedArticles.read(folder, root, SelectedArticles.OTHER_LANGUAGES, new HashMap<>())
+                    .forEach(text -> hard.add(article(text).id()));
+        }
+        for (LanguageText text : texts) {
+            if (!testSites.contains(text.site())) {
+                List<LabelledText> articles = hard.contains(article(text).id()) ? selected : drawn;
+                (text.isScraped() ? articles : webPages)
+                        .add(LabelledText.of(
+                                text.rows(), identifier.identify(article(text).text()), row -> 1));
+            }
+        }
+    }
+
+    private static Article article(LanguageText text) {
+        return text.rows().get(0).article();
+    }
+
+    private void addEnglishSynthetic() {
+        long seed = settings.seed();
+        SplicingPool pool = SplicingPool.of(english, settings);
+        double weight = settings.number("network.synthetic.weight");
+        addEnglish(SyntheticArticles.make(pool, count("splice"), settings, seed), row -> weight / 2);
+        addEnglish(
+                SyntheticLayouts.make(ContextTraining.layoutSources(pool, english), count("layout"), seed),
+                row -> weight);
+        addEnglish(
+                SyntheticPages.make(english.withoutWebPages().sourceTexts(), count("page"), seed), row -> weight / 2);
+        addEnglish(
+                SyntheticDamage.make(english.sourceTexts(), count("damage"), settings, seed),
+                row -> 2 * weight * SyntheticDamage.weight(row, settings));
+    }
+
+    private void addEnglish(List<Example> rows, ToDoubleFunction<Example> weight) {
+        for (List<Example> article : Example.byArticle(rows).values()) {
+            LabelledText text = LabelledText.of(article, LanguageDetector.ENGLISH, weight);
+            synthetic.add(SyntheticDamage.isErrorPage(article) ? text.withKind(Kinds.ERROR) : text);
+        }
+    }
+
+    private void addOtherSynthetic(SyntheticScrapes scrapes) {
+        double weight = settings.number("network.synthetic.weight");
+        Stream.of(
+                        scrapes.withWrittenLines(count("written")),
+                        scrapes.withLists(count("list")),
+                        scrapes.fromSentences(count("sentence")))
+                .flatMap(List::stream)
+                .forEach(text -> synthetic.add(LabelledText.of(text.rows(), text.language(), row -> weight)));
+    }
+
+    private int count(String kind) {
+        return settings.integer("network.synthetic." + kind + "-count");
+    }
+
+    private List<Story> stories() throws IOException {
+        List<Story> stories = new ArrayList<>();
+        for (RawArticle raw : english.raw()) {
+            stories.add(new Story(raw.site(), LanguageDetector.ENGLISH, raw.title(), lines(raw.article())));
+        }
+        for (String file : STORY_FILES) {
+            JsonLines.read(folder.resolve(file), List.of(), hashes, (record, line) -> {
+                if (mayTrain(record)) {
+                    stories.add(story(record));
+                }
+            });
+        }
+        return stories;
+    }
+
+    private List<Story> transcripts() throws IOException {
+        List<Story> transcripts = new ArrayList<>();
+        JsonLines.read(folder.resolve(TRANSCRIPT_FILE), List.of(), hashes, (record, line) -> {
+            if (record.path("origin").asText().contains(TRANSCRIPT_ORIGIN) && mayTrain(record)) {
+                transcripts.add(story(record));
+            }
+        });
+        transcripts.removeIf(transcript -> transcript.lines().size() < MIN_TRANSCRIPT_LINES);
+        return transcripts;
+    }
+
+    private boolean mayTrain(JsonNode record) {
+        return record.path("may_train").asBoolean(true) && !testSites.contains(site(record));
+    }
+
+    private Story story(JsonNode record) {
+        String text = record.path(record.has("text") ? "text" : "body").asText();
+        String title = record.path("title").asText("").replaceAll("(?U)\\s+", " ");
+        return new Story(
+                site(record),
+                identifier.identify(text),
+                ParagraphSplitter.trim(title),
+                lines(ParagraphSplitter.split("", text)));
+    }
+
+    private static String site(JsonNode record) {
+        return NewsExamples.domain(record.path("site").asText());
+    }
+
+    private static List<String> lines(Article article) {
+        return article.paragraphs().stream().map(article::text).toList();
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Trains the network of a news model. Internal: may change in any release.
+ *
+ * <p>Start with {@code NetworkTraining}. It takes the texts of {@code NetworkData}, adds those of {@code StoryEdits},
+ * and encodes them as {@code Sample}s in several layouts. {@code NetworkFitter} runs the epochs with
+ * {@code BackwardPass}, {@code Adam} and {@code Embeddings}. {@code NetworkThresholds} calibrates the result.
+ */
+@NullMarked
+package org.parasift.train.news.internal.network;
+
+import org.jspecify.annotations.NullMarked;
