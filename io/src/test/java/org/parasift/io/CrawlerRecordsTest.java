@@ -62,7 +62,8 @@ class CrawlerRecordsTest {
         {'markdown': 'Story', 'alt_text': 'x'}                                                    => Story
         {'html': '', 'data': {'markdown': 'A', 'json': {'text': 'x'}}}                            => A
         {'url': 'a', 'links': {'text': 'x'}, 'data': {'markdown': 'Story'}}                       => Story
-        {'url': 'a', 'media': {'content': 'x'}, 'data': {'html': '<p>Story</p>'}}                 => Story
+        {'id': 1, 'data': {'id': 2, 'media': {'content': 'x'}, 'page': {'markdown': 'Story'}}}    => Story
+        {'id': 1, 'extracted': {'text': 'A'}, 'response': {'html': '<p>Loading</p>'}}             => A
         {'data': {'content': 'A', 'markdown': 'Story'}}                                           => A
         # Any other text that is as near comes first.
         {'html': '<p>A</p>', &, 'markdown': {'raw_markdown': 'x'}}                                => A
@@ -117,6 +118,7 @@ class CrawlerRecordsTest {
         {'title': 'T', 'markdown': {'raw_markdown': 'A'}, 'metadata': {'title': 'x', 'url': 'https://a.example'}} => A T a.example
         {'kwargs': {'page_content': 'A', 'metadata': {'title': 'T', 'source': 'https://a.example'}}}   => A T a.example
         {'title': 'T', 'text': 'A', 'related': {'text': '', 'metadata': {'url': 'https://x.example'}}} => A T
+        {'job': {'url': 'https://x.example', 'page': {'markdown': 'A', 'metadata': {'title': 'T', 'url': 'https://a.example'}}}} => A T a.example
         data.title,data.url,data.content␊T,https://a.example/1,A                                       => A T a.example
         # Error responses
         {'data': {'content': 'A'}}␊{'data': null, 'code': 422, 'message': 'x'}␊{'data': {'content': 'B'}} => A/error/B

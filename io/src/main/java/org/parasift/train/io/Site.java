@@ -25,8 +25,8 @@ public final class Site {
     /** This field names a collection rather than a site if the record also has a URL. */
     private static final String SOURCE = "source";
 
-    /** The prefixes of nested fields, such as {@code metadata.url}. */
-    private static final List<String> METADATA = List.of(NestedFields.BESIDE_TEXT, "metadata", "meta");
+    /** The prefixes of nested fields, such as {@code metadata.url}, in order of preference. */
+    private static final List<String> METADATA = List.of("metadata", "meta", NestedFields.BESIDE_TEXT);
 
     /** LangChain's {@code metadata.source} is a path if the document was loaded from a file. */
     private static final Pattern FILE = Pattern.compile(

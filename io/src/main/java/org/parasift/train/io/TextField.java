@@ -189,16 +189,25 @@ final class TextField {
         return first();
     }
 
-    /** A name says little about a field in another object than the page, such as {@code links.text} beside {@code data.markdown}. */
+    /**
+     * A name says little about a field in another object than the page, such as {@code links.text} beside {@code
+     * data.markdown}. HTML does not count as that page, because even an empty one is longer than a short story.
+     */
     private boolean isGuess(Candidate candidate) {
         return candidate.kind == Kind.GUESSED
                 || (candidate.distance > 0
                         && !isPage(candidate)
-                        && candidates.stream().anyMatch(other -> isPage(other) && !inOneObject(candidate, other)));
+                        && candidates.stream()
+                                .filter(other -> other.kind == Kind.FORMAT && !other.name.endsWith("html"))
+                                .anyMatch(other -> !objects(other).equals(objects(candidate))));
     }
 
-    private boolean inOneObject(Candidate first, Candidate second) {
-        return paths.get(first.index).get(0).equals(paths.get(second.index).get(0));
+    /** Returns the enclosing objects that count for a field's distance. */
+    private List<String> objects(Candidate candidate) {
+        List<String> path = paths.get(candidate.index);
+        return path.subList(0, path.size() - 1).stream()
+                .filter(object -> !isName(object))
+                .toList();
     }
 
     private boolean isWrongGuess(String value, IntFunction<String> values) {

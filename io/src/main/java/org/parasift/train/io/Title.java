@@ -9,7 +9,7 @@ import org.parasift.io.internal.json.NestedFields;
 /** Finds an article's title among the fields of its record, or else in its metadata, as {@code metadata.title}. */
 public final class Title {
     /** Field names as {@link FieldNames#plain} returns them, in order of preference. */
-    private static final List<String> NAMES = Stream.of("", NestedFields.BESIDE_TEXT, "metadata", "meta")
+    private static final List<String> NAMES = Stream.of("", "metadata", NestedFields.BESIDE_TEXT, "meta")
             .flatMap(prefix -> Stream.of("title", "headline", "articletitle", "newstitle", "pagetitle")
                     .map(prefix::concat))
             .toList();

@@ -14,7 +14,8 @@ import org.parasift.classify.internal.text.SiteNames;
 
 /**
  * Collects the nested fields that describe an article: those beside its text, those of the objects around that, and the
- * metadata of each. They get names such as {@code metadata.url}, and the one nearest to the text counts. A {@code source} object
+ * metadata of each. They get names such as {@code metadata.url} or {@code enclosing.url}. Of equal names, the one nearest to the
+ * text counts. A {@code source} object
  * becomes its host or name.
  */
 public final class NestedFields {
