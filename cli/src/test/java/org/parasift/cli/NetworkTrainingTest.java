@@ -12,10 +12,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.cli.command.ExitCode;
 import org.parasift.text.Article;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.BuiltInTraining;
@@ -85,6 +88,15 @@ class NetworkTrainingTest {
         assertThat(train("other.psm", "segments.joins.rounds = 3", "cache").err())
                 .contains("concern only the trees, which network.epochs = 0 trains: segments.joins.rounds")
                 .doesNotContain("computed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"network.depth = 5", "network.embedding-size = 24", "network.state-size = 514"})
+    void aSizeThatNoModelCanHaveIsRefusedAtOnce(String setting) throws IOException {
+        Path settings = Files.writeString(root.resolve("bad.properties"), setting);
+        Run run = Run.in(root, "", "train", "--shipped", root.resolve("data"), "--settings", settings);
+        assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err()).contains("bad.properties:1: network.").hasLineCount(1);
     }
 
     @Test

@@ -11,11 +11,10 @@ import org.parasift.features.internal.network.SubwordVectors;
 /** Reads and writes a {@link Network}; see docs/reference/model-format.md. */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class NetworkSection {
-    /** Limits that keep every sum finite, and the buffers of a thread small. */
+    // Limits that keep the buffers of a thread small, and every sum finite.
+    public static final int MAX_WIDTH = 512;
+    public static final int MAX_DEPTH = 4;
     private static final float MAX_WEIGHT = 100;
-
-    private static final int MAX_WIDTH = 512;
-    private static final int MAX_DEPTH = 4;
 
     private NetworkSection() {}
 

@@ -12,6 +12,8 @@ public final class RowProducts {
     private int[] used = {};
     private float[] factors = {};
 
+    public RowProducts() {}
+
     /** Adds {@code vector[i] * rows[i]} to the first {@code width} values of an array, for each i below {@code count}. */
     public void add(float[] vector, float[][] rows, int count, float[] into, int width) {
         used = Buffers.fit(used, count + 1);

@@ -48,7 +48,7 @@ public final class RemovalReasons {
         Optional<Output> kind =
                 prediction.scores().scorer().kind(prediction.scores().index());
         if (kind.isPresent()) {
-            return ofKind(kind.get());
+            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofKind(kind.get());
         }
         if (verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
             return ofLine(prediction.explain(verdict).reasons());

@@ -70,7 +70,7 @@ public final class EncodedUnit {
 
     /** Returns the row of a feature in a table of {@code rows} rows. */
     public int row(int feature, int rows) {
-        return (int) (Integer.toUnsignedLong(hashes[feature]) * rows >>> Integer.SIZE);
+        return (int) ((Integer.toUnsignedLong(hashes[feature]) * rows) >>> Integer.SIZE);
     }
 
     /** Returns the text of a feature, given the characters that the unit was encoded from. */

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.parasift.classify.FixedRule;
+import org.parasift.classify.internal.network.NetworkSection;
 
 /**
  * The values that a setting accepts. The last word of a key selects its type, so a new setting needs no declaration in
@@ -30,6 +31,25 @@ record ValueType(String expected, Function<String, Optional<String>> normalizer)
             .toList();
 
     static ValueType of(String key) {
+        return switch (key) {
+            case "network.table-size" -> multiple(1, 1 << 22);
+            case "network.embedding-size" -> multiple(16, 128);
+            case "network.vector-size" -> multiple(32, 192);
+            case "network.state-size" -> multiple(2, NetworkSection.MAX_WIDTH);
+            case "network.depth" -> multiple(1, NetworkSection.MAX_DEPTH);
+            default -> ofLastWord(key);
+        };
+    }
+
+    private static ValueType multiple(int step, int max) {
+        String kind = step == 1 ? "a whole number" : "a multiple of " + step;
+        ValueType range = wholeNumber(kind + ", from " + step + " to " + max, step, max);
+        return new ValueType(
+                range.expected,
+                value -> range.normalizer.apply(value).filter(number -> Long.parseLong(number) % step == 0));
+    }
+
+    private static ValueType ofLastWord(String key) {
         String lastWord = key.substring(Math.max(key.lastIndexOf('.'), key.lastIndexOf('-')) + 1);
         return switch (lastWord) {
             case "seed" -> wholeNumber("a whole number", Long.MIN_VALUE, Long.MAX_VALUE);

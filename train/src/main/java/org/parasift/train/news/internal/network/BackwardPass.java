@@ -3,7 +3,7 @@ package org.parasift.train.news.internal.network;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.parasift.classify.internal.network.Dense;
 import org.parasift.classify.internal.network.ForwardPass;
 import org.parasift.classify.internal.network.Layers;
@@ -29,7 +29,7 @@ final class BackwardPass {
     private final ForwardPass forward;
     private final int width;
     private final RowProducts products = new RowProducts();
-    private final Map<Dense, Transposed> transposed = new IdentityHashMap<>();
+    private final IdentityHashMap<Dense, Transposed> transposed = new IdentityHashMap<>();
     private final float[] column = new float[Window.MAX_UNITS];
     private final float[] carried;
     private final float[][] gateErrors;
@@ -104,10 +104,7 @@ final class BackwardPass {
 
     /** Adds the gradient of a layer, and the derivatives by its inputs. */
     private void propagate(Dense layer, float[][] inputs, float[][] byOutput, float[][] byInput, int units) {
-        Transposed own = transposed.getOrDefault(layer, null);
-        if (own == null) {
-            throw new IllegalArgumentException("a layer of another network");
-        }
+        Transposed own = Objects.requireNonNull(transposed.get(layer));
         for (int in = 0; in < layer.inputs(); in++) {
             for (int unit = 0; unit < units; unit++) {
                 column[unit] = inputs[unit][in];

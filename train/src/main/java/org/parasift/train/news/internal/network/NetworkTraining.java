@@ -20,6 +20,9 @@ import org.parasift.train.news.internal.network.NetworkThresholds.Scored;
 /**
  * Trains a model with a network. One network learns from all sites. A second one, which lacks some of them, shows how its
  * scores behave on unseen sites, and so supplies the calibration and the thresholds. Deterministic.
+ *
+ * <p>A generated text belongs to the site of its story, but may borrow boilerplate from any site. Scores on held-out sites
+ * therefore overstate how much boilerplate is found.
  */
 public final class NetworkTraining {
     /** The features that fine-tuning may use. None needs a learned table. */

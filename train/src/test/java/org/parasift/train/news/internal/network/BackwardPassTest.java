@@ -19,9 +19,9 @@ class BackwardPassTest {
     private static final int WIDTH = 6;
     private static final float STEP = 1e-3f;
 
-    private Layers layers;
-    private ForwardPass forward;
-    private BackwardPass backward;
+    private Layers layers = Layers.of(INPUTS, WIDTH, 0);
+    private ForwardPass forward = new ForwardPass(layers);
+    private BackwardPass backward = new BackwardPass(layers, forward, TRAINED_INPUTS);
     private int units;
     private float scale;
 
