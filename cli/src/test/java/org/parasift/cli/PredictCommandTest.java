@@ -225,6 +225,24 @@ class PredictCommandTest {
     }
 
     @Test
+    void aRunOnATableWithoutAHeaderIsResumed() {
+        String input = "1,the team scored\n2,the minister signed\n".repeat(40);
+        List<Object> command = List.of("predict", "-", "-m", model, "--from", "csv", "--text-column", 2);
+        String expected = Run.in(root, input, command.toArray()).out();
+        assertThat(expected.lines().filter(line -> line.contains("sport"))).hasSize(40);
+        Path out = folder.resolve("numbered.csv");
+        List<Object> toFile =
+                Stream.concat(command.stream(), Stream.of("-o", out)).toList();
+        Run.interrupted(root, input, input.length() / 2, toFile.toArray());
+        assertThat(out).doesNotExist();
+        Run.in(
+                root,
+                input,
+                Stream.concat(toFile.stream(), Stream.of("--resume")).toArray());
+        assertThat(out).hasContent(expected);
+    }
+
+    @Test
     void classifyWarnsWhenItSplitsARow() {
         String table = "text\n\"the team scored\nthe minister signed\"\na goal\n";
         Run split = Run.in(root, table, "classify", "-", "--from", "csv", "-m", model, "--to", "labels");
