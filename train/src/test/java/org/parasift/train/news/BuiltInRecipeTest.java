@@ -21,7 +21,8 @@ class BuiltInRecipeTest {
         Map<String, String> manifest = ParagraphClassifier.builtIn().model().manifest();
         assertThat(manifest).containsEntry("settings", NewsSettings.BUILT_IN.toString());
         assertThat(manifest)
-                .containsAllEntriesOf(Settings.defaults().without("markup").manifest());
+                .containsAllEntriesOf(
+                        Settings.defaults().without("markup").without("network").manifest());
         LabelFiles files = LabelFiles.in(LABELS);
         TreeMap<String, String> hashes = new TreeMap<>();
         for (Path file : files.paragraphs()) {
