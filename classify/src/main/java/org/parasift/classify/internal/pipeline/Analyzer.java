@@ -39,7 +39,9 @@ public final class Analyzer implements ArticleAnalyzer {
     public Analyzer(Generation generation, CompiledModel model) {
         this.model = model;
         this.scorer = new TextModelScorer(model.text());
-        this.passes = generation.passes(model, scorer);
+        this.passes = generation == Generation.NETWORK
+                ? NetworkPasses.create(model, scorer)
+                : new TreePasses(generation, model, scorer).create();
         this.englishCheck = model.language().map(LanguageDetector::englishCheck);
         this.textTable =
                 new UnitTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());

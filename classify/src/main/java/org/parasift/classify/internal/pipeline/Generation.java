@@ -22,7 +22,7 @@ import org.parasift.classify.internal.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.unit.SegmentFinder;
 
 /**
- * Selects the passes and score adjustments for each kind of model. A stored model must keep its predictions, so add a
+ * The kinds of model, each with its own passes and score adjustments. A stored model must keep its predictions, so add a
  * generation to change a pass.
  */
 public enum Generation {
@@ -77,11 +77,6 @@ public enum Generation {
         }
         fineTuning.ifPresent(adjustments::add);
         return adjustments;
-    }
-
-    /** Creates the passes that classify the text of a scorer. */
-    Passes passes(CompiledModel model, TextModelScorer scorer) {
-        return this == NETWORK ? NetworkPasses.create(model, scorer) : new TreePasses(this, model, scorer).create();
     }
 
     /** Creates the finder for a model with a segmenter. Those of format version 5 need a second analyzer. */

@@ -7,7 +7,7 @@ import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * The passes of a prediction, for one thread. {@link #run} has their order, which is the same for English text, other
- * languages and web pages. {@link Generation} supplies the passes for text, and {@link PagePasses} those for pages.
+ * languages and web pages. {@link NetworkPasses} and {@link TreePasses} supply the passes for text, and {@link PagePasses} those for pages.
  *
  * @param layout adds the rows
  * @param language records the article's language

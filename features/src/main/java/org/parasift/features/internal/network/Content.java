@@ -102,7 +102,7 @@ final class Content implements Subwords.Sink {
         }
         Arrays.fill(vector, 0);
         vocabulary.sum.moveTo(vector, 0, 1);
-        Similarities.normalize(vector);
+        Cosines.normalize(vector);
         readSequence(symbols);
     }
 

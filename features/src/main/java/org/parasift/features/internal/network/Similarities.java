@@ -12,9 +12,6 @@ final class Similarities {
     /** The most similar unit is looked for up to this distance. */
     private static final int NEAREST_RANGE = 8;
 
-    /** Brings cosines to the scale of the other inputs. */
-    private static final float SCALE = 2;
-
     private final int dimensions;
     private final float[] other;
     private final float[] none;
@@ -47,9 +44,9 @@ final class Similarities {
             unit.set(
                     Input.MEANING_OPENING,
                     cosine(own, 0, Math.min(i, openingEnd), Math.min(i + 1, openingEnd), openingEnd));
-            unit.set(Input.MEANING_FIRST, dot(own, i > 0 ? contents.get(0).vector : none));
-            unit.set(Input.MEANING_PREVIOUS, dot(own, i > 0 ? contents.get(i - 1).vector : none));
-            unit.set(Input.MEANING_NEXT, dot(own, i + 1 < size ? contents.get(i + 1).vector : none));
+            unit.set(Input.MEANING_FIRST, Cosines.dot(own, i > 0 ? contents.get(0).vector : none));
+            unit.set(Input.MEANING_PREVIOUS, Cosines.dot(own, i > 0 ? contents.get(i - 1).vector : none));
+            unit.set(Input.MEANING_NEXT, Cosines.dot(own, i + 1 < size ? contents.get(i + 1).vector : none));
             unit.set(Input.MEANING_NEAREST, nearest(contents, i, size));
             if (contents.get(i).isProse()) {
                 distant[prose++] = toDistant;
@@ -81,38 +78,16 @@ final class Similarities {
             other[d] = (sums[to * dimensions + d] - sums[from * dimensions + d])
                     + (sums[secondTo * dimensions + d] - sums[secondFrom * dimensions + d]);
         }
-        return (float) (dot(own, other) / length(other));
+        return (float) (Cosines.dot(own, other) / Cosines.length(other));
     }
 
     private static float nearest(List<Content> contents, int i, int size) {
         float greatest = 0;
         for (int j = Math.max(0, i - NEAREST_RANGE); j < Math.min(size, i + NEAREST_RANGE + 1); j++) {
             if (Math.abs(i - j) > SharedWords.NEAR && contents.get(j).isProse()) {
-                greatest = Math.max(greatest, dot(contents.get(i).vector, contents.get(j).vector));
+                greatest = Math.max(greatest, Cosines.dot(contents.get(i).vector, contents.get(j).vector));
             }
         }
         return greatest;
-    }
-
-    /** Returns the scaled product of two vectors, whose length is a multiple of four. */
-    private static float dot(float[] first, float[] second) {
-        float sum = 0;
-        for (int d = 0; d < first.length; d += 4) {
-            sum += (first[d] * second[d] + first[d + 1] * second[d + 1])
-                    + (first[d + 2] * second[d + 2] + first[d + 3] * second[d + 3]);
-        }
-        return SCALE * sum;
-    }
-
-    private static double length(float[] vector) {
-        return Math.sqrt(dot(vector, vector) / SCALE) + 1e-6;
-    }
-
-    /** Scales a vector to length 1, unless it is zero. */
-    static void normalize(float[] vector) {
-        float factor = (float) (1 / length(vector));
-        for (int d = 0; d < vector.length; d++) {
-            vector[d] *= factor;
-        }
     }
 }
