@@ -32,7 +32,7 @@ public final class RowProducts {
         }
     }
 
-    /** With more rows per loop, JDK 17 uses shorter vectors or none. */
+    /** Four or eight rows per loop are slower on JDK 17 with AVX2. */
     private static void addTwo(
             float first, float[] firstRow, float second, float[] secondRow, float[] into, int width) {
         for (int j = 0; j < width; j++) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * Sums rows of a {@link QuantizedRows} matrix. Owned by one thread.
  *
  * <p>The rows are fetched in one loop, so that their cache misses overlap. Their levels are then added as integers, four to a
- * {@code long}. This takes a third of the time of adding each row as floats.
+ * {@code long}.
  */
 public final class RowSum {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
