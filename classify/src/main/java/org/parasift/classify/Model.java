@@ -436,8 +436,9 @@ public final class Model {
     }
 
     /**
-     * Replaces the manifest. Three of its entries record options that affect predictions: {@code markup}, {@code
-     * markup.release} and {@code topicFilter.dropThreshold}. They are kept unless the new manifest has other values for them.
+     * Replaces the manifest. Four of its entries record options that affect predictions: {@code markup}, {@code
+     * markup.release}, {@code templates.thresholds} and {@code topicFilter.dropThreshold}. They are kept unless the new
+     * manifest has other values for them.
      *
      * @param manifest the new entries
      * @return a copy

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.classify.internal.template.TemplateThresholds;
 
 /**
  * Holds the switches of a model that are not trained. A model file stores them among the entries of its manifest.
@@ -12,9 +13,15 @@ import java.util.TreeMap;
  * @param usesMarkup whether a built-in markup model classifies web pages
  * @param markupRelease the release that introduced this markup model; empty for that of release 0.3.0
  * @param topicDropThreshold the drop threshold that the topic filter keeps after {@link Model#withDropThreshold}
+ * @param templateThresholds the thresholds for learning site templates; empty for those of release 0.5.0
  */
-record ModelOptions(boolean usesMarkup, Optional<String> markupRelease, OptionalDouble topicDropThreshold) {
-    static final ModelOptions NONE = new ModelOptions(false, Optional.empty(), OptionalDouble.empty());
+record ModelOptions(
+        boolean usesMarkup,
+        Optional<String> markupRelease,
+        OptionalDouble topicDropThreshold,
+        Optional<TemplateThresholds> templateThresholds) {
+    static final ModelOptions NONE =
+            new ModelOptions(false, Optional.empty(), OptionalDouble.empty(), Optional.empty());
 
     /** The first release with the current built-in markup model. */
     static final String CURRENT_MARKUP = "0.4.0";
@@ -26,12 +33,13 @@ record ModelOptions(boolean usesMarkup, Optional<String> markupRelease, Optional
 
     /** Returns a copy that uses the current built-in markup model. */
     ModelOptions withBuiltInMarkup() {
-        return new ModelOptions(true, Optional.of(CURRENT_MARKUP), topicDropThreshold);
+        return new ModelOptions(true, Optional.of(CURRENT_MARKUP), topicDropThreshold, templateThresholds);
     }
 
     /** Fixes the drop threshold of the topic filter, unless it is already fixed. */
     ModelOptions keepingTopicDropThreshold(double threshold) {
-        return new ModelOptions(usesMarkup, markupRelease, OptionalDouble.of(topicDropThreshold.orElse(threshold)));
+        return new ModelOptions(
+                usesMarkup, markupRelease, OptionalDouble.of(topicDropThreshold.orElse(threshold)), templateThresholds);
     }
 
     /** Returns the thresholds of the topic filter, given those for paragraphs. */
@@ -54,7 +62,8 @@ record ModelOptions(boolean usesMarkup, Optional<String> markupRelease, Optional
         return new ModelOptions(
                 markup == null ? usesMarkup : markup.equals(BUILT_IN),
                 Optional.ofNullable(manifest.get(MARKUP_RELEASE)).or(() -> markupRelease),
-                threshold == null ? topicDropThreshold : OptionalDouble.of(Double.parseDouble(threshold)));
+                threshold == null ? topicDropThreshold : OptionalDouble.of(Double.parseDouble(threshold)),
+                TemplateThresholds.of(manifest).or(() -> templateThresholds));
     }
 
     /** Returns a manifest that has these options. A stored threshold keeps its spelling, so that its file keeps its bytes. */
@@ -66,6 +75,7 @@ record ModelOptions(boolean usesMarkup, Optional<String> markupRelease, Optional
         markupRelease.ifPresent(release -> entries.put(MARKUP_RELEASE, release));
         topicDropThreshold.ifPresent(
                 threshold -> entries.putIfAbsent(TOPIC_DROP_THRESHOLD, Double.toString(threshold)));
+        templateThresholds.ifPresent(own -> entries.putIfAbsent(TemplateThresholds.KEY, own.toString()));
         return entries;
     }
 }

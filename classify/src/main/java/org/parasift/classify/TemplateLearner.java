@@ -116,7 +116,8 @@ public final class TemplateLearner {
                 }
             }));
         }
-        SiteTemplates templates = SiteTemplates.of(candidates.decide());
+        SiteTemplates templates =
+                SiteTemplates.of(candidates.decide(classifier.model().manifest()));
         return new Result(
                 templates,
                 totals.articles(),

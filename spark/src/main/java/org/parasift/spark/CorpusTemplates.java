@@ -67,7 +67,8 @@ final class CorpusTemplates {
             shared.unpersist();
         }
         return new TemplateLearner.Result(
-                SiteTemplates.of(candidates.decide()),
+                SiteTemplates.of(
+                        candidates.decide(model.value().classifier().model().manifest())),
                 totals.getLong(0),
                 Math.toIntExact(totals.getLong(1)),
                 totals.getLong(2),

@@ -3,6 +3,8 @@ package org.parasift.classify.internal.template;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Template;
@@ -88,9 +90,13 @@ public final class Candidates {
         return byKey.stream().filter(Candidate::isObserved).toList();
     }
 
-    /** Returns a template for each line, sorted by site and then by descending count. */
-    public synchronized List<Template> decide() {
-        return observed().stream().map(TemplateRule::decide).sorted(FILE_ORDER).toList();
+    /** Returns a template for each line, sorted by site and then by descending count, given the scoring model's manifest. */
+    public synchronized List<Template> decide(Map<String, String> manifest) {
+        Optional<TemplateThresholds> thresholds = TemplateThresholds.of(manifest);
+        return observed().stream()
+                .map(line -> TemplateRule.decide(line, thresholds))
+                .sorted(FILE_ORDER)
+                .toList();
     }
 
     /** Returns the number of recurring lines that exceeded the memory limit. */

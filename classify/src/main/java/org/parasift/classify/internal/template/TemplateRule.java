@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.template;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
@@ -8,8 +9,8 @@ import org.parasift.classify.internal.template.Observation.Place;
 
 /**
  * Decides whether a recurring line is boilerplate. Recurring lowers the spam probability from which a line is dropped,
- * the more so the further the line is from the story. The thresholds were selected on real labelled lines, which
- * {@code parasift bench templates} reports.
+ * the more so the further the line is from the story. A model stores its {@link TemplateThresholds}, which
+ * {@code parasift bench templates} evaluates.
  */
 final class TemplateRule {
     /** A line is about the story if the story uses this fraction of its words. */
@@ -31,7 +32,7 @@ final class TemplateRule {
 
     private static final Pattern SENTENCE_END = Pattern.compile("[.!?…。！？।؟۔][\\p{Pi}\\p{Pf}\"')]*$");
 
-    /** Lines that differ from the observed ones match too, so these must be more likely spam than not. */
+    /** The minimum for a pattern, in a model that stores no thresholds. */
     private static final double PATTERN_THRESHOLD = 0.5;
 
     /** A pattern of names or a prefix is not dropped if it matches any observed line below this score, such as a lead. */
@@ -42,10 +43,10 @@ final class TemplateRule {
 
     private TemplateRule() {}
 
-    /** Returns the template for a line. */
-    static Template decide(Candidate line) {
+    /** Returns the template for a line, given the thresholds of the model that scored it. */
+    static Template decide(Candidate line, Optional<TemplateThresholds> thresholds) {
         boolean isProtected = isProtected(line);
-        double probability = isProtected ? line.score() : shifted(line.score(), threshold(line));
+        double probability = isProtected ? line.score() : shifted(line.score(), threshold(line, thresholds));
         double rounded = Math.floor(DECIMALS * probability) / DECIMALS;
         LineCounts counts = line.counts();
         return new Template(
@@ -72,12 +73,26 @@ final class TemplateRule {
         return line.isHeadline() || (line.figuresVary() && line.place() != Place.DETACHED);
     }
 
-    private static double threshold(Candidate line) {
+    private static double threshold(Candidate line, Optional<TemplateThresholds> thresholds) {
         boolean isPattern = line.counts().match() != Match.WORDS || line.figuresVary();
-        return Math.max(thresholdOfPlace(line), isPattern ? PATTERN_THRESHOLD : 0);
+        return thresholds
+                .map(own -> isPattern ? own.inside() : thresholdOfPlace(line, own))
+                .orElseGet(() -> Math.max(legacyThreshold(line), isPattern ? PATTERN_THRESHOLD : 0));
     }
 
-    private static double thresholdOfPlace(Candidate line) {
+    private static double thresholdOfPlace(Candidate line, TemplateThresholds thresholds) {
+        boolean related = line.overlap() >= RELATED_OVERLAP;
+        if (!related && isFooter(line)) {
+            return thresholds.footer();
+        }
+        boolean isNotice = !related
+                && isInFraction(line.counts(), FREQUENT_FRACTION)
+                && line.counts().maxLength() >= LONG_CHARS;
+        return isNotice || line.place() == Place.DETACHED ? thresholds.outside() : thresholds.inside();
+    }
+
+    /** Returns the threshold for a model that stores none. */
+    private static double legacyThreshold(Candidate line) {
         boolean related = line.overlap() >= RELATED_OVERLAP;
         boolean frequent = isInFraction(line.counts(), FREQUENT_FRACTION);
         if (!related && isFooter(line)) {
