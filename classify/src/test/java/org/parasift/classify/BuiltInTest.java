@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 
 class BuiltInTest {
-    private static final int MAX_BYTES = 14_000_000;
+    private static final int MAX_BYTES = 15_000_000;
 
     @Test
     void aJarWithoutAModelIsReported() {

@@ -48,7 +48,6 @@ class DeferredPartsTest {
                 .isEqualTo(ModelFile.bytes(VALIDATED));
     }
 
-    /** The texts have enough lines together that the trees are converted to their fast form on the way. */
     @Test
     void threadsThatNeedThePartsAtOnceGetTheSamePredictions() {
         List<List<Verdict>> expected = TEXTS.stream()
@@ -84,15 +83,16 @@ class DeferredPartsTest {
 
     /** Renames the first section inside {@code LANG}, and corrects the checksum. */
     private static byte[] withDamagedOtherLanguages() {
-        ByteBuffer file = ByteBuffer.wrap(FILE.clone());
+        byte[] trees = StoredTrees.bytes();
+        ByteBuffer file = ByteBuffer.wrap(trees);
         int section = 12;
-        while (!new String(FILE, section, 4, StandardCharsets.US_ASCII).equals("LANG")) {
+        while (!new String(trees, section, 4, StandardCharsets.US_ASCII).equals("LANG")) {
             section += 8 + file.getInt(section + 4);
         }
         file.put(section + 8, (byte) 'X');
         CRC32C sum = new CRC32C();
-        sum.update(file.array(), 0, FILE.length - 4);
-        return file.putInt(FILE.length - 4, (int) sum.getValue()).array();
+        sum.update(trees, 0, trees.length - 4);
+        return file.putInt(trees.length - 4, (int) sum.getValue()).array();
     }
 
     @ParameterizedTest

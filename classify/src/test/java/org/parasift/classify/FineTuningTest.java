@@ -82,10 +82,25 @@ class FineTuningTest {
     }
 
     @Test
+    void theTopicIsReadFromTheSameTextAsBefore() {
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        Model keepingAll = builtIn.fineTuned(FineTuning.of(1, -30, new long[0], new double[0], false));
+        Article article = Article.of(
+                "a",
+                List.of(
+                        "The mayors of both border towns met on Monday to discuss the closed bridge and the price of fuel.",
+                        "Sign up for our football newsletter",
+                        "Subscribe for recipes, celebrity gossip and horoscopes"));
+        assertThat(ParagraphClassifier.of(keepingAll).topic(article))
+                .isPresent()
+                .isEqualTo(ParagraphClassifier.of(builtIn).topic(article));
+    }
+
+    @Test
     void survivesFilesCopiesAndCompaction() {
         Model tuned = BASE.fineTuned(random(1, 0.8)).withGolden(List.of("Sign up for our newsletter"));
         byte[] bytes = ModelFile.bytes(tuned);
-        assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(6);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(7);
         assertThat(scores(ModelFile.parse(bytes))).isEqualTo(scores(tuned));
         assertThat(scores(tuned.with(tuned.knowledge()).with(DecisionPolicy.STANDARD)))
                 .isEqualTo(scores(tuned));

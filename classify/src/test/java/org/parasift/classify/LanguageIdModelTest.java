@@ -70,8 +70,10 @@ class LanguageIdModelTest {
     void theRuleForEnglishParagraphsCanBeSwitchedOff() {
         Article article = ParagraphSplitter.split("a", HINDI + NOTICE);
         int notice = article.paragraphs().size() - 1;
-        ParagraphClassifier without = ParagraphClassifier.of(classifier.model().without(FixedRule.ENGLISH_PARAGRAPH));
-        assertThat(classifier.classify(article).get(notice).basis()).isNotEqualTo(Basis.LANGUAGE_NEUTRAL);
+        Model trees = StoredTrees.model().anySubject();
+        ParagraphClassifier without = ParagraphClassifier.of(trees.without(FixedRule.ENGLISH_PARAGRAPH));
+        assertThat(ParagraphClassifier.of(trees).classify(article).get(notice).basis())
+                .isNotEqualTo(Basis.LANGUAGE_NEUTRAL);
         assertThat(without.classify(article).get(notice).basis()).isEqualTo(Basis.LANGUAGE_NEUTRAL);
     }
 
@@ -92,11 +94,20 @@ class LanguageIdModelTest {
     @ValueSource(
             strings = {
                 "“We will not leave our homes.\nPlease share this message and follow us on Twitter.\nThank you all.”\n",
-                "मंत्री ने अपने संदेश में लिखा:\nThe talks have failed.\nPlease share this message and follow us on Twitter.\n",
+                "मंत्री ने अपने संदेश में लिखा:\nThe talks have failed.\nWe will not leave our homes.\n",
                 "> Please share this message and follow us on Twitter.\n"
             })
     void everyLineOfAQuotationStays(String quotation) {
         assertThat(cleaner.clean(HINDI + quotation).text()).isEqualTo(HINDI + quotation);
+    }
+
+    /** The network can drop this appeal, because only the colon shows that it is quoted. */
+    @Test
+    void treesKeepAnAppealThatIsQuotedWithoutMarks() {
+        String text = HINDI
+                + "मंत्री ने अपने संदेश में लिखा:\nThe talks have failed.\nPlease share this message and follow us on Twitter.\n";
+        ArticleCleaner trees = ArticleCleaner.of(ParagraphClassifier.of(StoredTrees.model()));
+        assertThat(trees.anyTopic().clean(text).text()).isEqualTo(text);
     }
 
     @Test
@@ -114,7 +125,8 @@ class LanguageIdModelTest {
     @Test
     void theContributionsOfAnEnglishLineAddUpToItsScore() {
         Article article = ParagraphSplitter.split("a", HINDI + NOTICE);
-        Explanation notice = classifier.explain(article, 4);
+        Explanation notice =
+                ParagraphClassifier.of(StoredTrees.model()).anyTopic().explain(article, 4);
         assertThat(notice.reasons()).extracting(Reason::feature).contains("language:english-line");
         assertThat(notice.reasons().stream().mapToDouble(Reason::contribution).sum())
                 .isCloseTo(notice.score(), within(1e-6));

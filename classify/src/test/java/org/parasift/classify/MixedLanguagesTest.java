@@ -55,8 +55,8 @@ class MixedLanguagesTest {
     private static final String ADVERTISEMENT = "Subscribe to our newsletter\n";
 
     static List<ArticleCleaner> cleaners() {
-        Model builtIn = ParagraphClassifier.builtIn().model();
-        return List.of(builtIn, withRules(builtIn)).stream()
+        Model trees = StoredTrees.model();
+        return List.of(ParagraphClassifier.builtIn().model(), trees, withRules(trees)).stream()
                 .map(model -> ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic())
                 .toList();
     }

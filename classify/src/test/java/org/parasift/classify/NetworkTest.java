@@ -232,7 +232,7 @@ class NetworkTest {
     /** Programs call these with the built-in model, whichever kind it is. */
     @Test
     void callsForTreesAcceptANetwork() {
-        Model trees = ParagraphClassifier.builtIn().model();
+        Model trees = StoredTrees.model();
         assertThat(RANDOM.trees()).isEmpty();
         assertThat(RANDOM.with(new RunSmoothing(1, 0.5))).isSameAs(RANDOM);
         assertThat(RANDOM.withSecondTrees(trees.secondTrees().orElseThrow())).isSameAs(RANDOM);

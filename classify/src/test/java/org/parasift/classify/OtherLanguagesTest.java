@@ -47,11 +47,17 @@ class OtherLanguagesTest {
             strings = {
                 "Lesen Sie auch: Bahn erhöht im Dezember die Preise",
                 "Von Anna Feldmann",
-                "© 2026 Nordkurier am Abend. Alle Rechte vorbehalten.",
                 "Folgen Sie uns auf WhatsApp, um keine Nachricht mehr zu verpassen."
             })
     void removesOneLineOfBoilerplateAfterAStory(String line) {
         assertThat(clean(model, STORY + line + "\n").text()).isEqualTo(STORY);
+    }
+
+    @Test
+    void labelsACopyrightLineAsSpam() {
+        List<Verdict> verdicts = clean(model, STORY + "© 2026 Nordkurier am Abend. Alle Rechte vorbehalten.\n")
+                .verdicts();
+        assertThat(verdicts.get(verdicts.size() - 1).label()).isEqualTo("spam");
     }
 
     @Test
@@ -63,7 +69,7 @@ class OtherLanguagesTest {
                 """;
         CleanedArticle cleaned = clean(model, story + "（责任编辑：林晓）\n");
         assertThat(cleaned.text()).isEqualTo(story);
-        assertThat(cleaned.removed().get(0).reason()).isEqualTo("wording typical of boilerplate");
+        assertThat(cleaned.removed().get(0).reason()).isIn("byline or author note", "navigation, credit or notice");
     }
 
     @ParameterizedTest

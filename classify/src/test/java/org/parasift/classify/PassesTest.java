@@ -141,7 +141,7 @@ class PassesTest {
 
     @Test
     void aShortArticleReleasesTheAnalysisOfALongerOne() {
-        Analyzer analyzer = ParagraphClassifier.builtIn().model().pipeline().analyzer();
+        Analyzer analyzer = StoredTrees.model().pipeline().analyzer();
         Article spanish = ParagraphSplitter.split("a", OFF_TOPIC_SPANISH.repeat(2));
         Unit last = analyzer.analyze(spanish, ArticleSettings.DEFAULT).get(3);
         assertThat(last.scores.scorer()).isInstanceOf(LanguageNeutralScorer.class);

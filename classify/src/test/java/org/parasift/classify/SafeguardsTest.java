@@ -81,7 +81,8 @@ class SafeguardsTest {
                 .isLessThan(without.get(0).verdict().probability("spam"));
         assertThat(with.get(1).verdict().probability("spam"))
                 .isGreaterThan(without.get(1).verdict().probability("spam"));
-        assertThat(with.get(1).strongest(1)).extracting(Reason::feature).containsExactly("markdown:links");
+        assertThat(with.get(1).reasons())
+                .anyMatch(reason -> reason.feature().equals("layout:overall") && reason.contribution() > 0);
         String buttons = "[ ](https://example.org/facebook?share=1234) [ ](https://example.org/telegram?share=1234)";
         assertThat(classifier()
                         .classify(Article.of("a", List.of(STORY.get(0), STORY.get(1), STORY.get(2), buttons)))

@@ -70,7 +70,7 @@ class StoryTextTest {
     @Test
     void storedModelsWithoutVoiceColumnsKeepTheirPredictions() {
         String joined = "Follow us on Twitter @AndesDaily Ecuador denies the charge and wants an apology.";
-        List<String> columns = ParagraphClassifier.builtIn().model().secondColumns();
+        List<String> columns = StoredTrees.model().secondColumns();
         List<String> older = columns.subList(0, columns.indexOf(VoiceColumns.NAMES.get(0)));
         assertThat(byWordsAlone(columns).clean(STORY + joined).text()).contains(joined);
         assertThat(byWordsAlone(older).clean(STORY + joined).text()).doesNotContain(joined);
@@ -82,7 +82,7 @@ class StoryTextTest {
                 columns.indexOf("text:spam"), -1.5f, true, new Trees.Node.Leaf(-5, 1), new Trees.Node.Leaf(5, 1));
         Trees trees =
                 Trees.builder(columns, new double[] {0, -9}).tree(0, split).build();
-        Model model = ParagraphClassifier.builtIn().model().anySubject().withSecondTrees(trees);
+        Model model = StoredTrees.model().anySubject().withSecondTrees(trees);
         return ArticleCleaner.of(ParagraphClassifier.of(model));
     }
 

@@ -103,13 +103,13 @@ class TemplateLearnerTest {
     @Test
     void theAddressOfALinkDoesNotAffectAMatch() throws IOException {
         IntFunction<String> linked =
-                i -> "Our [members](https://ledger.example/" + (char) ('a' + i) + ") pay for this.";
-        List<List<String>> stories =
-                with(Briefs.stories(20, "."), 20, 3, i -> i < 18 ? linked.apply(i) : "Our members pay for this.");
+                i -> "Our [members](https://ledger.example/" + (char) ('a' + i) + ") pay for this newsletter.";
+        List<List<String>> stories = with(
+                Briefs.stories(20, "."), 20, 3, i -> i < 18 ? linked.apply(i) : "Our members pay for this newsletter.");
         SiteTemplates templates = learn(stories);
         assertThat(templates.list())
                 .extracting(Template::line, Template::articles)
-                .containsExactly(tuple("Our members pay for this.", 20));
+                .containsExactly(tuple("Our members pay for this newsletter.", 20));
         ArticleCleaner cleaner =
                 ArticleCleaner.builtIn().anyTopic().withTemplates(templates).forSite(() -> SITE);
         assertThat(cleaner.clean(Article.of("", stories.get(0))).template(3)).isPresent();

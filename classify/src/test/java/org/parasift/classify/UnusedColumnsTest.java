@@ -38,7 +38,7 @@ class UnusedColumnsTest {
 
     @Test
     void aColumnHasTheSameValuesWhenNoOtherIsUsed() {
-        Model model = ParagraphClassifier.builtIn().model();
+        Model model = StoredTrees.model();
         List<String> columns = model.secondColumns();
         List<float[]> expected = rows(model, Optional.empty());
         for (int column = columns.indexOf(ContextRows.FIRST_SCORE); column < columns.size(); column++) {

@@ -34,7 +34,7 @@ class BuiltInTest {
                 .contains("decision DROP", "score for spam\n");
         assertThat(Run.in(fresh, "", "inspect").out())
                 .startsWith("file         built-in, ")
-                .containsPattern("\nfeatures     [0-9]+ columns under [0-9]+ trees\n");
+                .contains("\nfeatures     read by a network\n");
     }
 
     /** It has never seen the seeds, so they guard it. */

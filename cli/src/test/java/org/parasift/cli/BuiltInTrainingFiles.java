@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 final class BuiltInTrainingFiles {
     /** Settings with which all stages finish within seconds. */
     static final String SMALL_SETTINGS = """
+            network.epochs = 0
             folds = 2
             word-vectors.vector-size = 8
             word-vectors.contrastive.epochs = 1
@@ -54,6 +55,10 @@ final class BuiltInTrainingFiles {
             network.edits.english-count = 40
             network.edits.unknown-language-count = 5
             network.edits.attachment-count = 5
+            network.edits.mixed-line-count = 5
+            network.edits.prompt-count = 5
+            network.edits.quotation-count = 5
+            network.edits.error-page-count = 5
             network.edits.paywall-count = 2
             network.synthetic.splice-count = 10
             network.synthetic.layout-count = 10

@@ -99,7 +99,7 @@ final class DocFiles {
                 Files.copy(file, configs.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        Files.writeString(here.resolve("experiment.properties"), "second-stage.boilerplate.rounds = 150\n");
+        Files.writeString(here.resolve("experiment.properties"), "network.epochs = 6\n");
         Files.copy(here.resolve("article.txt"), here.resolve("news.txt"), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");
@@ -176,7 +176,7 @@ final class DocFiles {
                         .replace("subject", "form")
                         .replace("geopolitics", "blocks")
                         .replace("recent", "whole"));
-        for (String name : List.of("text-news", "topics/multi-pool")) {
+        for (String name : List.of("text-news", "topics/multi-pool", "languages/more-pool")) {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
         for (String name : List.of("languages/text-multi", "html/dev-readability", "html/dev-trafilatura")) {

@@ -2,8 +2,7 @@ package org.parasift.bench.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.SplittableRandom;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
@@ -18,13 +17,18 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * How much faster is scoring rows in batches? Scores news paragraphs with the built-in trees in three ways: a whole
- * article at once, complete trees without branches, and node by node.
+ * How much faster is scoring rows in batches? Scores the features of news paragraphs with random trees in three ways: a
+ * whole article at once, complete trees without branches, and node by node.
  */
 @State(Scope.Thread)
 @Label(value = "How fast are trees scored in batches?", items = "rows")
 public class TreesBench {
     private static final int ARTICLES = 500;
+    private static final int TREES = 120;
+    private static final int DEPTH = 5;
+
+    /** No tree reads this column, so a missing value in it changes only how a row is scored. */
+    private static final int UNUSED_COLUMN = 0;
 
     private final Trees trees;
     private final List<float[]> rows = new ArrayList<>();
@@ -33,8 +37,6 @@ public class TreesBench {
 
     public TreesBench() {
         Model model = ParagraphClassifier.builtIn().model();
-        trees = model.trees().orElseThrow();
-        int unused = unusedColumn(trees);
         FeatureExtractor extractor = model.recipe().compile(model.knowledge());
         Page page = new Page();
         List<Article> articles = NewsText.articles();
@@ -47,14 +49,31 @@ public class TreesBench {
                 rows.add(row);
                 all[p] = row;
                 float[] less = row.clone();
-                less[unused] = Float.NaN;
+                less[UNUSED_COLUMN] = Float.NaN;
                 withMissing.add(less);
             }
             pages.add(all);
         }
+        Trees.Builder builder = Trees.builder(extractor.columns(), new double[] {0});
+        SplittableRandom random = new SplittableRandom(1);
+        for (int tree = 0; tree < TREES; tree++) {
+            builder.tree(0, randomTree(DEPTH, random));
+        }
+        trees = builder.build();
     }
 
-    /** Scores all rows of an article at once, as the model does. */
+    /** Splits at values that occur, so that rows take many different paths. */
+    private Trees.Node randomTree(int depth, SplittableRandom random) {
+        if (depth == 0) {
+            return new Trees.Node.Leaf((float) random.nextDouble(-1, 1), 1);
+        }
+        float[] row = rows.get(random.nextInt(rows.size()));
+        int column = random.nextInt(UNUSED_COLUMN + 1, row.length);
+        return new Trees.Node.Split(
+                column, row[column], true, randomTree(depth - 1, random), randomTree(depth - 1, random));
+    }
+
+    /** Scores all rows of an article at once, as a model of trees does. */
     @Benchmark
     @Label(value = "Parasift, one batch per article", ours = true)
     public long parasift(Counters work) {
@@ -68,7 +87,7 @@ public class TreesBench {
         return Math.round(sum * 1e6);
     }
 
-    /** Scores complete trees row by row, as the model does for a single text. */
+    /** Scores complete trees row by row, as such a model does for a single text. */
     @Benchmark
     @Label("complete trees in parallel")
     public long completeTrees(Counters work) {
@@ -90,13 +109,5 @@ public class TreesBench {
         }
         work.items += of.size();
         return Math.round(sum * 1e6);
-    }
-
-    private static int unusedColumn(Trees trees) {
-        Set<String> asked = trees.asked().keySet();
-        return IntStream.range(0, trees.columns().size())
-                .filter(column -> !asked.contains(trees.columns().get(column)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the built-in trees use every column"));
     }
 }

@@ -96,12 +96,11 @@ public record CostBenefitRun(Path folder, Path labelFolder, boolean quick, Optio
         return quick ? ModelVariant.small(sized) : sized;
     }
 
-    /** Prunes a model, adds the parts for other languages, which some rules need, and switches off the omitted rules. */
+    /** Prunes a model, adds the language identifier, which some rules need, and switches off the omitted rules. */
     private static Model finished(Model paragraphs, Settings settings) {
         Model builtIn = ParagraphClassifier.builtIn().model();
         Model model = Pruning.apply(paragraphs, settings)
-                .withLanguageIdModel(builtIn.languageIdModel().orElseThrow())
-                .withOtherLanguages(builtIn.otherLanguages().orElseThrow());
+                .withLanguageIdModel(builtIn.languageIdModel().orElseThrow());
         for (FixedRule rule : settings.rules("omitted-rules")) {
             model = model.without(rule);
         }

@@ -2,9 +2,11 @@ package org.parasift.bench.quality;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.internal.settings.Settings;
 
 class ModelVariantTest {
@@ -23,8 +25,8 @@ class ModelVariantTest {
     }
 
     @Test
-    void everyPatternHidesAColumnThatTheReferenceUses() {
-        List<String> used = ParagraphClassifier.builtIn().model().secondColumns().stream()
+    void everyPatternHidesAColumnThatTheReferenceUses() throws IOException {
+        List<String> used = Files.readAllLines(Path.of("../train/src/test/resources/tree-columns.txt")).stream()
                 .filter(reference.pattern(HIDDEN).asMatchPredicate().negate())
                 .toList();
         assertThat(variants)

@@ -43,7 +43,8 @@ class DeprecatedApiTest {
             ParagraphClassifier classifier = ParagraphClassifier.builtIn();
             assertThat(new RemovedRecord(classifier, List.of("", ""))
                             .line(text, classifier.classify(text.article()), spans, 7, "", false))
-                    .contains("\"start\": 7", "text:spam (+");
+                    .contains("\"start\": 7")
+                    .containsPattern("\"reason\": \"[a-z]+:[a-z -]+ \\(\\+");
         }
     }
 

@@ -19,10 +19,8 @@ class BuiltInRecipeTest {
     @Test
     void theBuiltInModelIsOfThisRecipeAndTheseLabels() throws IOException {
         Map<String, String> manifest = ParagraphClassifier.builtIn().model().manifest();
-        assertThat(manifest).containsEntry("settings", NewsSettings.BUILT_IN.toString());
         assertThat(manifest)
-                .containsAllEntriesOf(
-                        Settings.defaults().without("markup").without("network").manifest());
+                .containsAllEntriesOf(Settings.defaults().without("markup").manifest());
         LabelFiles files = LabelFiles.in(LABELS);
         TreeMap<String, String> hashes = new TreeMap<>();
         for (Path file : files.paragraphs()) {

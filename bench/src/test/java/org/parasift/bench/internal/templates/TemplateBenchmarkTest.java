@@ -20,7 +20,8 @@ import org.parasift.train.news.internal.measures.SiteArticle;
 class TemplateBenchmarkTest {
     private static final Path LABELS = Path.of("../train/labels");
     private static final String HEADING = "What happens next?";
-    private static final String FOOTER = "The Harbor Ledger has published news of the region since 1998.";
+    private static final String FOOTER =
+            "The Harbor Ledger has published news of the region from three capitals since 1998.";
 
     /** Returns a site of twelve model-written stories, each with a sub-heading and a footer. */
     private static LabelledSite site(int number) throws IOException {

@@ -46,10 +46,6 @@ public record Network(SubwordVectors vectors, QuantizedRows embeddings, Layers l
         return EncodedUnit.BAGS * embeddingSize + Input.COUNT + vectors.size();
     }
 
-    public Network with(Offsets other) {
-        return new Network(vectors, embeddings, layers, other);
-    }
-
     /** Writes the inputs of a unit, given the thread's sum for the {@link #embeddings}. */
     public void embed(EncodedUnit unit, RowSum sum, float[] into) {
         int size = embeddings.columns();

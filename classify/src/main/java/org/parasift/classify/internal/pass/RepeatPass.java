@@ -24,9 +24,6 @@ public final class RepeatPass implements Pass {
     /** Shorter lines also repeat within a story, as answers, sub-headings and table cells. */
     private static final int MIN_LENGTH = 60;
 
-    /** The same for a copy that does not directly follow its original. */
-    private static final int MIN_DISTANT_LENGTH = 120;
-
     /** The same for a copy of the first line, which is usually the headline. */
     private static final int MIN_HEADLINE_LENGTH = 20;
 
@@ -35,6 +32,7 @@ public final class RepeatPass implements Pass {
 
     private final PreparedText text;
     private final boolean cleansOtherLanguages;
+    private final int minDistantLength;
     private final UnitScores scores;
     private final UnitPrediction candidate;
     private final Copies<CharBuffer> copies = new Copies<>();
@@ -42,8 +40,13 @@ public final class RepeatPass implements Pass {
     /** For each unit, the first one with the same text. */
     private int[] originals = {};
 
-    /** Creates the pass. Unless {@code cleansOtherLanguages}, it leaves articles in other languages whole. */
-    public RepeatPass(TextModelScorer textScorer, boolean cleansOtherLanguages) {
+    /**
+     * Creates the pass. Unless {@code cleansOtherLanguages}, it leaves articles in other languages whole.
+     *
+     * @param minDistantLength the length from which a copy is dropped although it does not directly follow its original
+     */
+    public RepeatPass(TextModelScorer textScorer, boolean cleansOtherLanguages, int minDistantLength) {
+        this.minDistantLength = minDistantLength;
         this.cleansOtherLanguages = cleansOtherLanguages;
         this.text = textScorer.text();
         this.scores = new UnitScores(textScorer);
@@ -96,7 +99,7 @@ public final class RepeatPass implements Pass {
         if (original + count == copy) {
             return length >= MIN_LENGTH;
         }
-        return length >= MIN_DISTANT_LENGTH
+        return length >= minDistantLength
                 && !PlaceColumns.isNewPlace(lineBefore(original, table), lineBefore(copy, table));
     }
 

@@ -44,20 +44,27 @@ public final class TopicPass implements Pass {
     private final boolean readsEnding;
     private final LanguageDetector detector;
     private final DecisionPolicy policy;
+    private final TextModelScorer textScorer;
+    private final TextModelScorer storyScorer;
+    private final UnitScores storyScores;
     private final Page page;
     private final ScoredTopic topic;
     private final UnitPrediction ownPrediction;
     private final BitSet story = new BitSet();
     private final IntPredicate isStory = story::get;
 
-    /** Creates the pass. If {@code readsEnding}, a story that starts off-topic but ends clearly on-topic gets even odds. */
+    /** Creates the pass. If {@code forNetwork}, a story that starts off-topic but ends clearly on-topic gets even odds, and
+     * fine-tuning does not change which units are read. */
     public TopicPass(
             TextModelScorer textScorer,
             TopicClassifier classifier,
             LanguageDetector detector,
             DecisionPolicy policy,
-            boolean readsEnding) {
-        this.readsEnding = readsEnding;
+            boolean forNetwork) {
+        this.readsEnding = forNetwork;
+        this.textScorer = textScorer;
+        this.storyScorer = forNetwork ? textScorer.unadjusted() : textScorer;
+        this.storyScores = new UnitScores(textScorer);
         this.detector = detector;
         this.classifier = classifier;
         this.policy = policy;
@@ -99,10 +106,19 @@ public final class TopicPass implements Pass {
     }
 
     private boolean isKept(Unit unit) {
-        ownPrediction.set(unit.ownScores(), ArticleTopic.NONE);
+        ownPrediction.set(scores(unit), ArticleTopic.NONE);
         // A threshold below 0.5 does not take text away from the topic model, except in the language-neutral model.
         boolean looksLikeSpam = ownPrediction.isSpam() || unit.scores.scorer() instanceof LanguageNeutralScorer;
         return !looksLikeSpam || policy.decide(ownPrediction.spamProbability()) != Decision.DROP;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // scorers have no other equality
+    private UnitScores scores(Unit unit) {
+        if (storyScorer == textScorer || unit.ownScores().scorer() != textScorer) {
+            return unit.ownScores();
+        }
+        storyScores.compute(storyScorer, unit.ownScores().index());
+        return storyScores;
     }
 
     /** Menus and teasers that were kept may have decided the topic, so the clear story gets a second estimate. */
@@ -112,7 +128,7 @@ public final class TopicPass implements Pass {
         long clearLength = 0;
         for (int i = story.nextSetBit(0); i >= 0; i = story.nextSetBit(i + 1)) {
             Unit unit = table.get(i);
-            doubtful.set(i, unit.length() < CLEAR_LENGTH || unit.ownScores().probability() >= CLEAR_PROBABILITY);
+            doubtful.set(i, unit.length() < CLEAR_LENGTH || scores(unit).probability() >= CLEAR_PROBABILITY);
             length += unit.length();
             clearLength += doubtful.get(i) ? 0 : unit.length();
         }

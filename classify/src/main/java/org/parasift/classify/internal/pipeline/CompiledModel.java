@@ -67,9 +67,9 @@ public record CompiledModel(
         return language.isPresent() ? new LanguagePass(scorer.text(), language.get()) : Pass.SKIP;
     }
 
-    Pass topicPass(TextModelScorer scorer, boolean readsEnding) {
+    Pass topicPass(TextModelScorer scorer, boolean forNetwork) {
         return topic.isPresent()
-                ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy, readsEnding)
+                ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy, forNetwork)
                 : Pass.SKIP;
     }
 

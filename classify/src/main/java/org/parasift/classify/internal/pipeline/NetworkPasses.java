@@ -6,6 +6,7 @@ import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.layout.UnitReader;
 import org.parasift.classify.internal.pass.DecisionPass;
 import org.parasift.classify.internal.pass.ErrorPagePass;
+import org.parasift.classify.internal.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pass.LineResultPass;
 import org.parasift.classify.internal.pass.NetworkPass;
 import org.parasift.classify.internal.pass.RepeatPass;
@@ -14,6 +15,7 @@ import org.parasift.classify.internal.pass.UnitLayoutPass;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.unit.Pass;
+import org.parasift.features.internal.network.TextEncoder;
 
 /** Lists the passes of a model with a network. */
 final class NetworkPasses {
@@ -23,9 +25,13 @@ final class NetworkPasses {
         boolean cleansOtherLanguages = ((NetworkScorer) model.text().scorer()).cleansOtherLanguages()
                 || model.languageNeutral().isPresent();
         DecisionPass decision = new DecisionPass(model.policy(), model.topicPolicy(), false);
-        List<Pass> rescoring = new ArrayList<>(List.of(new ErrorPagePass(scorer)));
+        List<Pass> rescoring = new ArrayList<>();
+        if (model.uses(FixedRule.FOREIGN_PARAGRAPH)) {
+            rescoring.add(new ForeignParagraphPass(scorer, model.language().orElseThrow(), false));
+        }
+        rescoring.add(new ErrorPagePass(scorer));
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
-            rescoring.add(new RepeatPass(scorer, cleansOtherLanguages));
+            rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE));
         }
         return new Passes(
                 new UnitLayoutPass(

@@ -32,6 +32,8 @@ import org.parasift.classify.internal.unit.Pass;
 
 /** Selects the passes for linear models and for every generation of trees. */
 record TreePasses(Generation generation, CompiledModel model, TextModelScorer scorer) {
+    private static final int MIN_DISTANT_REPEAT = 120;
+
     Passes create() {
         Optional<Segmenter> segmenter = model.segmenter().filter(Segmenter::dividesFirst);
         DecisionPass decision = new DecisionPass(
@@ -97,7 +99,7 @@ record TreePasses(Generation generation, CompiledModel model, TextModelScorer sc
                 passes.add(new EnglishParagraphPass(scorer, learned.englishCheck()));
             }
             if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
-                passes.add(new RepeatPass(scorer, cleansOtherLanguages));
+                passes.add(new RepeatPass(scorer, cleansOtherLanguages, MIN_DISTANT_REPEAT));
             }
         }
         return List.copyOf(passes);

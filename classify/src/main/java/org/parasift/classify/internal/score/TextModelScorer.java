@@ -29,6 +29,19 @@ public final class TextModelScorer implements UnitScorer {
                 new ScoredParagraph(text, model.extractor(), model.scorer().outputs());
     }
 
+    private TextModelScorer(TextModelScorer adjusted) {
+        this.model = adjusted.model;
+        this.text = adjusted.text;
+        this.worker = adjusted.worker;
+        this.adjustments = new ScoreAdjustment[0];
+        this.paragraph = adjusted.paragraph;
+    }
+
+    /** Returns a view of the same text that leaves out any fine-tuning. */
+    public TextModelScorer unadjusted() {
+        return adjustments.length == 0 ? this : new TextModelScorer(this);
+    }
+
     /** Creates a scorer that is faster if only a few paragraphs of each text are scored. */
     public static TextModelScorer forFewParagraphs(TextModel model) {
         TextModelScorer scorer = new TextModelScorer(model);

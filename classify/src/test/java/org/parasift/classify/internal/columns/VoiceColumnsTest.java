@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.StoredTrees;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.tree.UsedColumns;
@@ -51,7 +52,7 @@ class VoiceColumnsTest {
 
     @Test
     void storedModelsWithoutTheseColumnsStillLoad() {
-        Model model = ParagraphClassifier.builtIn().model();
+        Model model = StoredTrees.model();
         List<String> all = model.secondColumns();
         List<String> older = all.subList(0, all.indexOf(VoiceColumns.NAMES.get(0)));
         Trees trees = Trees.builder(older, new double[] {3, -9}).build();

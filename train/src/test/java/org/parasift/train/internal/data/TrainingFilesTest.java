@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +49,9 @@ class TrainingFilesTest {
                 .filter(entry -> entry.getKey().contains(".sha256."))
                 .map(Map.Entry::getValue)
                 .toList();
-        assertThat(DataManifest.read()).map(DataManifest.Entry::sha256).hasSameElementsAs(trainedOn);
+        assertThat(Stream.concat(DataManifest.read().stream(), DataManifest.read(DataManifest.NETWORK_FILE).stream()))
+                .map(DataManifest.Entry::sha256)
+                .hasSameElementsAs(trainedOn);
     }
 
     /** The project's label files get no warning, so the manifest has their current hashes. */

@@ -23,6 +23,12 @@ public final class Kinds {
     /** An author's name or biography. */
     public static final String BYLINE = "byline";
 
+    /** A prompt to subscribe, follow, share or donate. */
+    public static final String PROMO = "promo";
+
+    /** Navigation, a credit, a timestamp or a legal line. */
+    public static final String FURNITURE = "furniture";
+
     /** A story paragraph that may have boilerplate attached, so the labels of its parts are unknown. */
     public static final String MIXED = "mixed";
 

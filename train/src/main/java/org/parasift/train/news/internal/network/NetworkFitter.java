@@ -28,6 +28,7 @@ final class NetworkFitter {
     private static final float ALONE_WEIGHT = 0.2f;
 
     private static final float KIND_WEIGHT = 0.1f;
+    private static final float ERROR_PAGE_WEIGHT = 0.5f;
 
     private final Settings settings;
     private final SplittableRandom random;
@@ -152,7 +153,8 @@ final class NetworkFitter {
             setError(index, Output.OUTSIDE_MAIN_TEXT, unit.spam(), weight);
         }
         for (Output kind : unit.kind() == null ? List.<Output>of() : Output.KINDS) {
-            setError(index, kind, kind == unit.kind() ? 1 : 0, KIND_WEIGHT * weight);
+            float relative = kind == Output.ERROR_PAGE ? ERROR_PAGE_WEIGHT : KIND_WEIGHT;
+            setError(index, kind, kind == unit.kind() ? 1 : 0, relative * weight);
         }
         layers.alone().apply(forward.states(0)[index], alone, products);
         backward.aloneErrors[index][0] = ALONE_WEIGHT * spamWeight * error(alone[0], unit.spam());

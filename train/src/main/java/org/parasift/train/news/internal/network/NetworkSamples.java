@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.NetworkRows;
 import org.parasift.features.internal.network.TextEncoder;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 import org.parasift.train.news.internal.network.NetworkData.Story;
@@ -36,12 +37,15 @@ final class NetworkSamples {
     /** Beyond this number of labelled texts, a site counts less than in proportion. */
     private static final double FULL_WEIGHT_TEXTS = 10;
 
+    /** Real pages without any story are rare, and often have only a few lines. */
+    private static final double WITHOUT_STORY_WEIGHT = 5;
+
     /** The lines at each end of a transcript, which may be a date or a sign-off. */
     private static final int TRANSCRIPT_MARGIN = 3;
 
-    /** The lists of {@link Phrases} that sites attach to a paragraph. */
-    private static final List<String> ATTACHMENT_LISTS =
-            List.of("credits", "more-credits", "glued", "glued", "more-tails");
+    /** The lists of {@link Phrases} that supply the lines of an error page. */
+    private static final List<List<String>> ERROR_PAGES =
+            List.of(List.of("error-titles"), List.of("error-lines"), List.of("error-titles", "error-lines"));
 
     private static final int TASKS_PER_ENCODER = 500;
 
@@ -65,7 +69,8 @@ final class NetworkSamples {
         data.synthetic().forEach(text -> samples.addGenerated(text, 1));
         samples.addTranscripts(data.transcripts());
         samples.addUnknownLanguages(labelled);
-        samples.addAttachments(labelled);
+        samples.addPrompts(labelled, data.synthetic());
+        samples.addErrorPages();
         samples.addEdits(labelled, data);
         samples.addGroundTruth(data);
         return samples.encode(extractors);
@@ -75,7 +80,9 @@ final class NetworkSamples {
         double weight =
                 Math.min(1, StrictMath.pow(FULL_WEIGHT_TEXTS / textsPerSite.getOrDefault(text.site(), 1L), 0.4));
         weight *= text.language().equals("en") ? 1 : settings.number("network.other-languages.weight");
-        add(text, Scraper.TRUE_LINES, source, weight);
+        boolean hasStory = text.lines().stream()
+                .anyMatch(line -> !line.spam() || line.kind().equals(Kinds.BLURB));
+        add(text, Scraper.TRUE_LINES, source, hasStory ? weight : WITHOUT_STORY_WEIGHT * weight);
         double layoutWeight = weight * settings.number("network.layouts.weight");
         if (source == Source.DRAWN) {
             add(text, any(FLATTENING), Source.DRAWN_FLATTENED, layoutWeight);
@@ -115,17 +122,48 @@ final class NetworkSamples {
         }
     }
 
-    private void addAttachments(List<LabelledText> labelled) {
-        List<LabelledText> english =
-                labelled.stream().filter(text -> text.language().equals("en")).toList();
-        for (int left = settings.integer("network.edits.attachment-count"); left > 0 && !english.isEmpty(); left--) {
-            LabelledText host = any(english);
-            List<SyntheticParagraph> lines =
-                    new ArrayList<>(host.story().stream().limit(12).toList());
-            for (int at = lines.size(); at > 0; at -= 2 + random.nextInt(6)) {
-                lines.add(at, SyntheticParagraph.spam(Phrases.draw(any(ATTACHMENT_LISTS), random), ""));
+    private void addPrompts(List<LabelledText> labelled, List<LabelledText> synthetic) {
+        Prompts prompts = new Prompts(labelled, random);
+        if (prompts.isEmpty()) {
+            return;
+        }
+        double weight = settings.number("network.edits.weight");
+        for (int left = settings.integer("network.edits.attachment-count"); left > 0; left--) {
+            add(prompts.besideStory(), Scraper.ATTACHED, Source.DERIVED, weight);
+        }
+        for (int left = settings.integer("network.edits.mixed-line-count"); left > 0; left--) {
+            add(prompts.withinLines(), Scraper.TRUE_LINES, Source.DERIVED, weight);
+        }
+        for (int left = settings.integer("network.edits.error-page-count"); left > 0; left--) {
+            add(prompts.brief(), Scraper.TRUE_LINES, Source.DERIVED, 1);
+        }
+        List<LabelledText> unusual = synthetic.stream()
+                .filter(text -> text.language().equals("en") && text.story().size() > 2)
+                .toList();
+        for (int left = settings.integer("network.edits.prompt-count"); left > 0; left--) {
+            add(
+                    prompts.afterStory(unusual),
+                    left % 4 == 0 ? any(DAMAGING) : Scraper.TRUE_LINES,
+                    Source.DERIVED,
+                    weight);
+        }
+        List<LabelledText> others =
+                labelled.stream().filter(text -> !text.language().equals("en")).toList();
+        for (int left = settings.integer("network.edits.quotation-count"); left > 0; left--) {
+            addGenerated(prompts.inQuotation(any(others.isEmpty() || left % 3 == 0 ? labelled : others)), weight);
+            if (left % 2 == 0) {
+                addGenerated(prompts.withStatement(), weight);
             }
-            add(host.with(lines), Scraper.ATTACHED, Source.DERIVED, settings.number("network.edits.weight"));
+        }
+    }
+
+    /** Adds the shortest error pages, which are only a title, a message or both. */
+    private void addErrorPages() {
+        for (int left = settings.integer("network.edits.error-page-count"); left > 0; left--) {
+            List<SyntheticParagraph> lines = any(ERROR_PAGES).stream()
+                    .map(list -> SyntheticParagraph.spam(Phrases.draw(list, random), Kinds.ERROR))
+                    .toList();
+            add(new LabelledText("", "en", lines), Scraper.TRUE_LINES, Source.DERIVED, 1);
         }
     }
 

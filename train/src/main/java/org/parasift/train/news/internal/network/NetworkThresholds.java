@@ -1,6 +1,7 @@
 package org.parasift.train.news.internal.network;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -8,11 +9,15 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.internal.network.Dense;
 import org.parasift.classify.internal.network.ForwardPass;
+import org.parasift.classify.internal.network.Layers;
 import org.parasift.classify.internal.network.Network;
 import org.parasift.classify.internal.network.Output;
+import org.parasift.classify.internal.template.TemplateThresholds;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.network.RowSum;
@@ -22,7 +27,8 @@ import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.examples.NewsExamples;
 
 /** The calibration, thresholds and offsets of a network, selected on drawn articles of sites that it has not seen. */
-record NetworkThresholds(Calibration.Platt calibration, DecisionPolicy policy, Network.Offsets offsets) {
+record NetworkThresholds(
+        Calibration.Platt calibration, DecisionPolicy policy, Network.Offsets offsets, TemplateThresholds templates) {
     /** Beyond this number of units, a site counts by the square root. */
     private static final double FULL_WEIGHT_UNITS = 100;
 
@@ -72,11 +78,12 @@ record NetworkThresholds(Calibration.Platt calibration, DecisionPolicy policy, N
             throw new TooFewRowsException("the held-out sites have no randomly selected articles with both labels");
         }
         Calibration.Platt platt = calibrate(lines);
-        double even = -platt.intercept() / platt.slope();
+        double lowest = settings.number("network.min-drop-threshold");
+        double floor = (StrictMath.log(lowest / (1 - lowest)) - platt.intercept()) / platt.slope();
         ToDoubleFunction<Scored> byLine = row -> row.unit.spam() < 0.5 ? 1 : 0;
         ToDoubleFunction<Scored> byCharacter = row -> row.unit.story();
         double english = Math.max(
-                even,
+                floor,
                 threshold(where(lines, Scored::isEnglish), byLine, settings.number("network.english.target-recall")));
         double other = threshold(
                 where(lines, row -> !row.isEnglish()),
@@ -86,13 +93,43 @@ record NetworkThresholds(Calibration.Platt calibration, DecisionPolicy policy, N
                 where(heldOut, row -> row.sample.source() == Sample.Source.DRAWN_FLATTENED),
                 byCharacter,
                 settings.number("network.flattened.target-recall"));
-        double drop = Math.ceil(10_000 * platt.apply(Logistic.of(english))) / 10_000;
+        double drop = Math.rint(10_000 * platt.apply(Logistic.of(english))) / 10_000;
         Network.Offsets offsets = new Network.Offsets(
                 (float) Math.min(0, english - other),
                 (float) Math.min(0, english - flattened),
                 settings.floatNumber("network.attached.offset"));
         double review = Math.min(drop, settings.number("calibration.review-threshold"));
-        return new NetworkThresholds(platt, new DecisionPolicy(NewsExamples.SPAM, review, drop), offsets);
+        TemplateThresholds templates = new TemplateThresholds(
+                settings.number("network.templates.footer-threshold"),
+                settings.number("network.templates.outside-threshold"),
+                settings.number("network.templates.inside-threshold"));
+        return new NetworkThresholds(platt, new DecisionPolicy(NewsExamples.SPAM, review, drop), offsets, templates);
+    }
+
+    /** Folds the calibration into a copy of a network, so that its scores are the log-odds of the reported probabilities. */
+    Network calibrated(Network network) {
+        float slope = (float) calibration.slope();
+        Layers layers = network.layers();
+        return new Network(
+                network.vectors(),
+                network.embeddings(),
+                new Layers(
+                        layers.input(),
+                        calibrated(layers.alone(), 0),
+                        layers.recurrent(),
+                        calibrated(layers.output(), Output.SPAM.ordinal())),
+                new Network.Offsets(
+                        slope * offsets.otherLanguage(), slope * offsets.flattened(), slope * offsets.attached()));
+    }
+
+    private Dense calibrated(Dense layer, int output) {
+        float[][] weights = Arrays.stream(layer.weights()).map(float[]::clone).toArray(float[][]::new);
+        for (float[] row : weights) {
+            row[output] *= (float) calibration.slope();
+        }
+        float[] bias = layer.bias().clone();
+        bias[output] = (float) (calibration.slope() * bias[output] + calibration.intercept());
+        return new Dense(weights, bias);
     }
 
     /** Returns the manifest entries with the metrics of held-out lines at the drop threshold. */
@@ -150,13 +187,21 @@ record NetworkThresholds(Calibration.Platt calibration, DecisionPolicy policy, N
         return PlattScaling.fit(lines.stream().mapToDouble(Scored::logOdds).toArray(), isSpam);
     }
 
-    /** Returns the log-odds above which the units hold the permitted fraction of the story, as {@code story} measures it. */
+    /** Averages several quantiles, because only about ten lines of story lie beyond any one of them. */
     private static double threshold(List<Scored> rows, ToDoubleFunction<Scored> story, double recall) {
+        return DoubleStream.of(0.5, 0.75, 1, 1.25, 1.5)
+                .map(factor -> quantile(rows, story, factor * (1 - recall)))
+                .average()
+                .orElseThrow();
+    }
+
+    /** Returns the log-odds above which the units hold a fraction of the story, as {@code story} measures it. */
+    private static double quantile(List<Scored> rows, ToDoubleFunction<Scored> story, double fraction) {
         Map<String, Long> perSite =
                 rows.stream().collect(Collectors.groupingBy(row -> row.sample.site(), Collectors.counting()));
         ToDoubleFunction<Scored> loss = row -> story.applyAsDouble(row)
                 * Math.min(1, Math.sqrt(FULL_WEIGHT_UNITS / perSite.getOrDefault(row.sample.site(), 1L)));
-        double permitted = (1 - recall) * rows.stream().mapToDouble(loss).sum();
+        double permitted = fraction * rows.stream().mapToDouble(loss).sum();
         for (Scored row : rows.stream()
                 .sorted(Comparator.comparingDouble(Scored::logOdds).reversed())
                 .toList()) {

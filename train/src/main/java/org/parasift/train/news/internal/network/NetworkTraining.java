@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.network.Network;
+import org.parasift.classify.internal.template.TemplateThresholds;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
 import org.parasift.features.internal.network.SubwordVectors;
@@ -105,8 +106,9 @@ public final class NetworkTraining {
 
     static Model model(Network network, NetworkThresholds thresholds, Model parts) {
         return new NetworkRows(parts, network.vectors())
-                .model(network.with(thresholds.offsets()), FINE_TUNING)
-                .with(thresholds.calibration())
-                .with(thresholds.policy());
+                .model(thresholds.calibrated(network), FINE_TUNING)
+                .with(thresholds.policy())
+                .withManifest(
+                        Map.of(TemplateThresholds.KEY, thresholds.templates().toString()));
     }
 }

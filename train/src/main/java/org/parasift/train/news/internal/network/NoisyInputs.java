@@ -3,7 +3,6 @@ package org.parasift.train.news.internal.network;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.parasift.classify.internal.network.ForwardPass;
-import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
@@ -11,7 +10,7 @@ import org.parasift.train.internal.settings.Settings;
 
 /** Fills the inputs of a sample with dropout, and later updates the embeddings that it has used. Owned by one thread. */
 final class NoisyInputs {
-    /** Shorter texts keep their words, because nothing else tells a news brief from an error page. */
+    /** Shorter texts, and those without a story, keep their words, because nothing else tells a news brief from a notice. */
     private static final int MIN_BLIND_UNITS = 6;
 
     private final Embeddings embeddings;
@@ -38,7 +37,7 @@ final class NoisyInputs {
     void fill(Sample sample, ForwardPass pass) {
         boolean isBlind = random.nextDouble() < textDropout
                 && sample.units().size() >= MIN_BLIND_UNITS
-                && sample.units().stream().noneMatch(unit -> unit.kind() == Output.ERROR_PAGE);
+                && sample.units().stream().anyMatch(unit -> unit.story() > 0);
         int first = EncodedUnit.BAGS * embeddings.size;
         size = 0;
         for (int u = 0; u < sample.units().size(); u++) {

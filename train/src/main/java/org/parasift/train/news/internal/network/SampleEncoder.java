@@ -22,7 +22,7 @@ import org.parasift.train.news.internal.segments.Scraper;
 /** Lays a text out as a scraper might, divides it as a classifier does, and labels the units. Owned by one thread. */
 final class SampleEncoder {
     /** In a unit that has both, a character of story outweighs this many of boilerplate. */
-    private static final double STORY_COST = 4;
+    private static final double STORY_COST = 8;
 
     /** In a longer text, the boilerplate counts as the square root of its size. */
     private static final double FULL_WEIGHT_UNITS = 60;
@@ -120,8 +120,8 @@ final class SampleEncoder {
             case Kinds.REPEAT -> Output.REPEAT;
             case Kinds.ERROR -> Output.ERROR_PAGE;
             case Kinds.BYLINE -> Output.BYLINE;
-            case "promo" -> Output.PROMO;
-            case "furniture" -> Output.FURNITURE;
+            case Kinds.PROMO -> Output.PROMO;
+            case Kinds.FURNITURE -> Output.FURNITURE;
             default -> null;
         };
     }

@@ -13,7 +13,8 @@ final class ShortLines {
     private static final Pattern WORD =
             Pattern.compile("[\\u3040-\\u9fff]{1,2}|[\\p{L}\\p{M}\\p{N}&&[^\\u3040-\\u9fff]]+");
 
-    private static final List<String> HEADINGS = List.of("%s", "%s", "%s", "%s", "%s", "%s?", "%s:", "“%s”", "## %s");
+    private static final List<String> HEADINGS =
+            List.of("%s", "%s", "%s", "%s", "%s", "%s?", "%s:", "“%s”", "## %s", "## %s", "### %s", "**%s**");
     private static final List<String> ITEMS = List.of("%s", "%s", "%s", "• %s", "•%s", "- %s", "%s,", "%s;", "%s.");
     private static final int MIN_WORDS = 12;
 

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
@@ -23,6 +25,13 @@ final class StoryEdits {
     private static final int MIN_STORY_LINES = 4;
     private static final int MAX_STORY_LINES = 60;
     private static final int USES_PER_STORY = 12;
+    private static final int MIN_REPEAT = 90;
+
+    /** Shorter boilerplate, such as a menu item, could be a sub-heading without its context. */
+    private static final int MIN_NOTICE = 25;
+
+    private static final List<String> OFFICIAL_NAMES = List.of(", Republic of", ", Kingdom of", ", State of");
+    private static final Set<String> NOTICE_KINDS = Set.of(Kinds.PROMO, Kinds.FURNITURE);
 
     private static final Pattern AUTHOR =
             Pattern.compile("(?<=^By |[a-z] by )\\p{Lu}\\p{Ll}+(?:[ -]\\p{Lu}\\p{Ll}+){1,2}");
@@ -34,8 +43,14 @@ final class StoryEdits {
         LEAD(7),
         HEADLINES(4),
         APPENDED_ARTICLE(1),
+        /** Other articles, each with a header like that of the story. */
+        NEXT_ARTICLES(2),
+        LIVE_BLOG(1),
+        ONLY_NOTICES(1),
+        NOTICE(6),
         NAMES(1),
-        SUBHEADINGS(3),
+        REPEAT(1),
+        SUBHEADINGS(4),
         SHORT_LINES(2),
         EXCERPT(1),
         WITHOUT_STORY(1),
@@ -54,6 +69,7 @@ final class StoryEdits {
     private final List<String> authors;
     private final List<Edit> edits = new ArrayList<>();
     private final Map<String, List<LabelledText>> hosts;
+    private final Map<String, List<SyntheticParagraph>> notices = new TreeMap<>();
     private final Map<String, OtherStories> others = new TreeMap<>();
 
     /**
@@ -74,6 +90,14 @@ final class StoryEdits {
         byLanguage(stories, Story::language)
                 .forEach((language, own) -> others.put(
                         language, new OtherStories(own, pointers.getOrDefault(language, List.of()), random)));
+        pointers.forEach((language, own) -> notices.put(
+                language,
+                own.stream()
+                        .flatMap(text -> text.lines().stream())
+                        .filter(line -> line.spam() && line.sure() && NOTICE_KINDS.contains(line.kind()))
+                        .filter(line -> line.text().length() >= MIN_NOTICE)
+                        .distinct()
+                        .toList()));
         authors = hosts.stream()
                 .flatMap(text -> text.lines().stream())
                 .filter(line -> line.kind().equals(Kinds.BYLINE))
@@ -117,8 +141,25 @@ final class StoryEdits {
         if (edit == Edit.EXCERPT || edit == Edit.WITHOUT_STORY) {
             return host.with(edit == Edit.EXCERPT ? excerpt(host) : withoutStory(host, site));
         }
+        if (edit == Edit.ONLY_NOTICES) {
+            return host.with(onlyNotices(host));
+        }
+        if (edit == Edit.NEXT_ARTICLES && other != null && !other.isEmpty()) {
+            List<List<SyntheticParagraph>> articles = Stream.generate(() -> other.article(host.site()))
+                    .limit(1 + random.nextInt(4))
+                    .toList();
+            return host.with(new Sections(random).appended(lines, articles));
+        }
+        if (edit == Edit.LIVE_BLOG) {
+            shortLines.addSubheadings(lines);
+            return host.with(new Sections(random).liveBlog(lines));
+        }
         if (edit == Edit.NAMES) {
             addNames(lines);
+        } else if (edit == Edit.NOTICE) {
+            addNotice(host.language(), lines);
+        } else if (edit == Edit.REPEAT) {
+            addRepeat(lines);
         } else if (edit == Edit.SUBHEADINGS) {
             shortLines.addSubheadings(lines);
         } else if (edit == Edit.SHORT_LINES) {
@@ -169,6 +210,14 @@ final class StoryEdits {
         }
     }
 
+    /** Adds one prompt or notice, usually at the end, where no other boilerplate gives it away. */
+    private void addNotice(String language, List<SyntheticParagraph> lines) {
+        List<SyntheticParagraph> own = notices.getOrDefault(language, List.of());
+        if (!own.isEmpty()) {
+            lines.add(random.nextInt(4) == 0 ? random.nextInt(1, lines.size()) : lines.size(), pick(own));
+        }
+    }
+
     /** Adds the names of the authors without "By", near the start or at the end. */
     private void addNames(List<SyntheticParagraph> lines) {
         String bullet = pick(List.of("", "", "", "• ", "- ", "— "));
@@ -179,11 +228,40 @@ final class StoryEdits {
         }
     }
 
+    /** Repeats a paragraph later in the story, as a pull-quote does. A short line could be a refrain or an answer. */
+    private void addRepeat(List<SyntheticParagraph> lines) {
+        int original = random.nextInt(lines.size());
+        if (lines.get(original).text().length() >= MIN_REPEAT) {
+            int at = random.nextBoolean() ? lines.size() : random.nextInt(original + 1, lines.size() + 1);
+            lines.add(at, SyntheticParagraph.spam(lines.get(original).text(), Kinds.REPEAT));
+        }
+    }
+
     /** Returns up to three lines from the start of a story, or from anywhere in it. */
     private List<SyntheticParagraph> excerpt(LabelledText host) {
         List<SyntheticParagraph> story = host.story();
         int start = random.nextBoolean() ? 0 : random.nextInt(story.size() - 2);
         return story.subList(start, start + 1 + random.nextInt(3));
+    }
+
+    /** Returns a page of long notices, such as a consent dialog, or a form whose countries are on one line. */
+    private List<SyntheticParagraph> onlyNotices(LabelledText host) {
+        boolean isEnglish = host.language().equals("en");
+        List<SyntheticParagraph> lines = new ArrayList<>();
+        if (isEnglish && random.nextInt(5) == 0) {
+            String countries = Phrases.list("countries").stream()
+                    .sorted()
+                    .map(name -> name + (random.nextInt(3) == 0 ? pick(OFFICIAL_NAMES) : ""))
+                    .collect(Collectors.joining(" "));
+            return List.of(SyntheticParagraph.spam("Country"), SyntheticParagraph.spam(countries));
+        }
+        List<SyntheticParagraph> own = notices.getOrDefault(host.language(), List.of());
+        boolean isConsent = isEnglish && random.nextBoolean();
+        for (int left = 2 + random.nextInt(6); left > 0 && !own.isEmpty(); left--) {
+            lines.add(
+                    isConsent ? SyntheticParagraph.spam(Phrases.draw("consent", random), Kinds.FURNITURE) : pick(own));
+        }
+        return lines.isEmpty() ? excerpt(host) : lines;
     }
 
     /** Returns what a scraper saves if it misses the story. In English, that may include a form's list of countries. */
