@@ -34,7 +34,15 @@ class BrokenInstallationIT {
     @ParameterizedTest
     @CsvSource({"-Dos.arch=riscv64, riscv64", "-Dos.arch=sparc, sparc"})
     void missingNativeLibraryIsReportedBeforeDataIsRead(String option, String cause) throws Exception {
-        Run run = Run.java(folder, option, "-jar", Run.JAR.toString(), "train", "--shipped", "absent");
+        Run run = Run.java(
+                folder,
+                option,
+                "-jar",
+                Run.JAR.toString(),
+                "train",
+                "--preset=news",
+                "absent.csv",
+                "--unlabelled=absent");
         assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(run.err()).contains("cannot load XGBoost", cause).hasLineCount(1);
         assertThat(run.out()).isEmpty();

@@ -113,7 +113,7 @@ class CommandsTest {
         Path two = root.resolve("two/m.psm");
         String first = Run.in(root, "", "train", "-o", one).out();
         String second = Run.in(root, "", "train", "-o", two).out();
-        assertThat(first.replace("one", "two")).isEqualTo(second);
+        assertThat(first.replace("/one/", "/two/")).isEqualTo(second);
         assertThat(one).hasSameBinaryContentAs(two);
         assertThat(one.resolveSibling("m.metrics.json")).hasSameBinaryContentAs(two.resolveSibling("m.metrics.json"));
     }

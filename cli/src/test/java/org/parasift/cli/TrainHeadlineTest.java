@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.output.Console;
 
-/** On a terminal, {@code train} prints the result and the next command before its unchanged details. */
+/** On a terminal, {@code train} puts the result and the next command on the first screen. */
 class TrainHeadlineTest {
     private static final Console.Terminal OUTPUT = new Console.Terminal(true, false);
     private static final Console.Terminal MESSAGES = new Console.Terminal(false, true);
@@ -22,13 +22,19 @@ class TrainHeadlineTest {
     @Test
     @Tag("slow")
     @Tag("ci")
-    void aFineTunedModelIsComparedWithTheOtherCandidates() {
+    void theResultOfFineTuningFitsOnOneScreenAndAPipeGetsAllScores() {
         Path model = root.resolve("own.psm");
-        assertThat(headline("", Run.SEEDS, "-o", model))
-                .matches("(?s)result    fine-tuned: spam F1 " + SCORE + ", on-topic recall " + SCORE
-                        + " in cross-validation\n +spam F1 of the others: from scratch " + SCORE + ", built-in .*")
-                .containsPattern("see \\d warnings? below")
-                .endsWith("use it    parasift clean FILE -m " + model + "\n\n");
+        String shown = train(OUTPUT, "", Run.SEEDS, "-o", model).out();
+        assertThat(shown.lines()).hasSizeLessThan(20);
+        assertThat(shown)
+                .containsPattern("\nfine-tuned +1.000 +1.000\nfrom scratch +" + SCORE + " +" + SCORE + "\nbuilt-in ")
+                .contains("chosen    fine-tuned: its spam F1 is higher than from scratch\n")
+                .contains("gain      none: built-in scores the same on these articles\n")
+                .endsWith("use it    parasift clean FILE -m " + model + "\n");
+        assertThat(train(MESSAGES, "", Run.SEEDS, "-o", model).out())
+                .contains("actual \\ predicted")
+                .contains(
+                        shown.lines().filter(line -> !line.startsWith("more  ")).toList());
     }
 
     @Test
@@ -38,7 +44,8 @@ class TrainHeadlineTest {
         train(Console.Terminal.NONE, "", Run.SEEDS, "-o", first);
         assertThat(train(OUTPUT, "", Run.SEEDS, "-m", first, "-o", root.resolve("second.psm"))
                         .out())
-                .startsWith("result    fine-tuned: not scored, because");
+                .containsPattern("\nfine-tuned +- +-\n")
+                .doesNotContain("gain  ");
     }
 
     @Test

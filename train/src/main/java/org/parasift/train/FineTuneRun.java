@@ -27,6 +27,8 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.StoryLoss;
+import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Cross-validates a fine-tuned model and one trained from scratch on the same folds, and writes the better one. This is what
@@ -37,6 +39,9 @@ public final class FineTuneRun {
 
     /** A lead in F1 that selects the model from scratch even if there are too few articles for a significance test. */
     private static final double DECISIVE = 0.2;
+
+    /** A smaller difference in F1 may print as a tie. */
+    private static final double VISIBLE = 0.001;
 
     private final Corpus corpus;
     private final TrainRun.Settings settings;
@@ -107,7 +112,8 @@ public final class FineTuneRun {
         Optional<Scored> bySite = TrainRun.siteSplit(corpus, settings)
                 .map(sites -> scored(
                         TrainRun.crossValidate(corpus, settings, sites), allKnown ? List.of() : crossValidate(sites)));
-        Optional<String> forScratch = reasonForScratch(heldOut, bySite);
+        Baseline baseline = baseline(heldOut);
+        Optional<String> forScratch = reasonForScratch(heldOut, bySite, baseline);
 
         progress.step("writing", 3, 4);
         TrainedModel chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
@@ -115,10 +121,16 @@ public final class FineTuneRun {
             progress.fold(fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold.predictions()));
         }
         ModelSelection selection = new ModelSelection(
-                candidates(heldOut, bySite, chosen.model(), forScratch.isEmpty()),
-                forScratch.orElseGet(() -> reasonForFineTuning(heldOut)));
+                candidates(heldOut, bySite, baseline, forScratch.isEmpty()),
+                forScratch.orElseGet(() -> reasonForFineTuning(heldOut, baseline)));
+        List<String> warnings = warnings();
+        baseline.storyLoss(
+                        forScratch.isPresent() ? heldOut.ofScratch() : heldOut.ofTuned(),
+                        chosen.model().judgesSubject())
+                .ifPresent(loss -> warnings.add("THIS MODEL LOSES STORY TEXT: it " + loss.describe()
+                        + ". Check the labels, or raise --drop-threshold."));
         TrainRun.Result result = TrainRun.write(
-                corpus, chosen.warned(warnings()), settings, json -> completeMetrics(json, scratch, selection));
+                corpus, chosen.warned(warnings), settings, json -> completeMetrics(json, scratch, selection));
         progress.step("done", 4, 4);
         return new Result(result, selection);
     }
@@ -136,8 +148,41 @@ public final class FineTuneRun {
 
     private List<Fold> crossValidate(Split split) {
         return CrossValidator.DEFAULT.map(
-                split.folds(),
-                fold -> Fold.decided(tuner.fit(split.train(fold)).with(tuned.policy()), LABELS, split.test(fold)));
+                split.folds(), fold -> Fold.decided(foldModel(split.train(fold)), LABELS, split.test(fold)));
+    }
+
+    private Model foldModel(List<Example> rows) {
+        double drop = tuned.policy().drop();
+        return TopicSetting.ofFold(tuner.fit(rows, drop).withDropThreshold(drop), tuned);
+    }
+
+    /** Holds the base model's decisions on the held-out rows, with its topic filter and without. */
+    private record Baseline(Optional<Decisions> unchanged, Optional<Decisions> anyTopic) {
+        double bestF1() {
+            return Math.max(f1(unchanged), f1(anyTopic));
+        }
+
+        /** Returns a candidate's clear loss against the base model, whose filter is on only if the candidate has one. */
+        Optional<StoryLoss> storyLoss(Optional<Decisions> candidate, boolean hasFilter) {
+            return (hasFilter ? unchanged : anyTopic)
+                    .flatMap(before -> candidate.map(after -> StoryLoss.of(before, after)))
+                    .filter(StoryLoss::isClear);
+        }
+    }
+
+    private Baseline baseline(Scored heldOut) {
+        List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
+        Optional<Decisions> unchanged = ofBase(base.model(), rows);
+        return new Baseline(
+                unchanged, base.model().judgesSubject() ? ofBase(base.model().anySubject(), rows) : unchanged);
+    }
+
+    private static Optional<Decisions> ofBase(Model model, List<Example> rows) {
+        return decisions(Fold.of(model, LABELS, rows).predictions(), model.policy());
+    }
+
+    private static double f1(Optional<Decisions> decisions) {
+        return decisions.map(Decisions::f1).orElse(0.0);
     }
 
     /**
@@ -155,8 +200,7 @@ public final class FineTuneRun {
 
         /** Returns by how much the model from scratch leads in spam F1. */
         double lead() {
-            return ofScratch().map(Decisions::f1).orElse(0.0)
-                    - ofTuned().map(Decisions::f1).orElse(0.0);
+            return f1(ofScratch()) - f1(ofTuned());
         }
     }
 
@@ -177,14 +221,14 @@ public final class FineTuneRun {
         return knownIds.contains(row.article().id());
     }
 
-    private Optional<String> reasonForScratch(Scored heldOut, Optional<Scored> bySite) {
+    private Optional<String> reasonForScratch(Scored heldOut, Optional<Scored> bySite, Baseline baseline) {
         if (!tuner.supportsLanguage(corpus.counted())) {
             return Optional.of("the base model does not support the language of these articles");
         }
         if (allKnown
                 || heldOut.lead() <= 0
                 || bySite.filter(sites -> sites.lead() < 0).isPresent()
-                || baseBeatsScratch(heldOut)) {
+                || objectionToScratch(heldOut, baseline).isPresent()) {
             return Optional.empty();
         }
         SamplingUnits units = SamplingUnits.of(corpus, settings.bySite());
@@ -194,25 +238,27 @@ public final class FineTuneRun {
         return clear ? Optional.of("its spam F1 is clearly higher") : Optional.empty();
     }
 
-    /** Detects a lead that is due only to the fine-tuned model keeping more text, as it does without its topic filter. */
-    private boolean baseBeatsScratch(Scored heldOut) {
-        return unchanged(base.model(), heldOut).map(Decisions::f1).orElse(0.0)
-                > heldOut.ofScratch().map(Decisions::f1).orElse(0.0);
+    /** A model from scratch must beat the base model with either topic setting, and keep about as much of the story. */
+    private Optional<String> objectionToScratch(Scored heldOut, Baseline baseline) {
+        double lead = f1(heldOut.ofScratch()) - baseline.bestF1();
+        if (lead <= 0) {
+            return Optional.of("training from scratch is " + (lead <= -VISIBLE ? "worse" : "no better") + " than the "
+                    + base.name() + " model");
+        }
+        return baseline.storyLoss(heldOut.ofScratch(), false)
+                .map(loss -> "training from scratch loses more story text");
     }
 
-    private static Optional<Decisions> unchanged(Model model, Scored heldOut) {
-        List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
-        return decisions(Fold.of(model, LABELS, rows).predictions(), model.policy());
-    }
-
-    private String reasonForFineTuning(Scored heldOut) {
+    private String reasonForFineTuning(Scored heldOut, Baseline baseline) {
         if (allKnown) {
             return "it is the default when no article can be held out";
         }
-        if (heldOut.lead() > 0 && baseBeatsScratch(heldOut)) {
-            return "training from scratch is worse than the " + base.name() + " model";
+        if (heldOut.lead() > 0) {
+            return objectionToScratch(heldOut, baseline).orElse("training from scratch is not clearly better");
         }
-        return heldOut.lead() < 0 ? "its spam F1 is higher" : "training from scratch is not clearly better";
+        return heldOut.lead() <= -VISIBLE
+                ? "its spam F1 is higher than from scratch"
+                : "training from scratch is not clearly better";
     }
 
     private static Optional<Decisions> decisions(List<Prediction> rows, DecisionPolicy policy) {
@@ -242,20 +288,18 @@ public final class FineTuneRun {
         return new TrainedModel(scratch.split(), evaluation, predictions, tuned.withManifest(manifest), warnings);
     }
 
-    private List<Candidate> candidates(Scored heldOut, Optional<Scored> bySite, Model chosen, boolean fineTuned) {
+    private List<Candidate> candidates(Scored heldOut, Optional<Scored> bySite, Baseline baseline, boolean fineTuned) {
         List<Candidate> candidates = new ArrayList<>();
         candidates.add(new Candidate(
                 ModelSelection.FINE_TUNED, fineTuned, heldOut.ofTuned(), bySite.flatMap(Scored::ofTuned)));
         candidates.add(new Candidate(
                 ModelSelection.FROM_SCRATCH, !fineTuned, heldOut.ofScratch(), bySite.flatMap(Scored::ofScratch)));
-        Map<String, Model> unchanged = new LinkedHashMap<>(Map.of(base.name(), base.model()));
-        if (fineTuned && base.model().judgesSubject() && !chosen.judgesSubject()) {
-            unchanged.put(base.name() + " --any-topic", base.model().anySubject());
+        Map<String, Optional<Decisions>> ofBase = new LinkedHashMap<>(Map.of(base.name(), baseline.unchanged()));
+        if (base.model().judgesSubject() && !(fineTuned && tuned.judgesSubject())) {
+            ofBase.put(base.name() + " --any-topic", baseline.anyTopic());
         }
-        unchanged.forEach((name, model) -> {
-            Optional<Decisions> counts = unchanged(model, heldOut);
-            candidates.add(new Candidate(name, false, counts, bySite.flatMap(any -> counts)));
-        });
+        ofBase.forEach(
+                (name, counts) -> candidates.add(new Candidate(name, false, counts, bySite.flatMap(any -> counts))));
         return candidates;
     }
 

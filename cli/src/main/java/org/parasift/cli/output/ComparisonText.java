@@ -3,7 +3,9 @@ package org.parasift.cli.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.internal.tuning.StoryLoss;
 
 /** Formats the comparison of two models. */
 public final class ComparisonText {
@@ -14,12 +16,28 @@ public final class ComparisonText {
         return figures(comparison, one, other) + comparison.sentence(one, other) + "\n";
     }
 
+    /** Formats the metrics, including the on-topic recall, and the conclusion. */
+    public static String of(PairedComparison comparison, StoryLoss story, String one, String other) {
+        return figures(comparison, Optional.of(story), one, other) + comparison.sentence(one, other) + "\n";
+    }
+
     /** Formats the differences, their intervals and McNemar's test. */
     public static String figures(PairedComparison comparison, String one, String other) {
+        return figures(comparison, Optional.empty(), one, other);
+    }
+
+    /** Formats the same, with the on-topic recall if the models remove spam. */
+    public static String figures(PairedComparison comparison, Optional<StoryLoss> story, String one, String other) {
         StringBuilder text = new StringBuilder();
         List<List<String>> table = new ArrayList<>();
         table.add(List.of("", one, other, other + " - " + one, "95% CI"));
         table.add(row(comparison.f1Name(), comparison.f1(), comparison.units()));
+        story.ifPresent(loss -> table.add(List.of(
+                "on-topic recall",
+                Figures.score(loss.keptBefore()),
+                Figures.score(loss.keptAfter()),
+                Figures.signed(loss.keptAfter() - loss.keptBefore()),
+                "-")));
         table.add(row("average precision", comparison.averagePrecision(), comparison.units()));
         ScoreTable.table(text, table);
         return text + "\nonly " + one + " is correct on " + Figures.count(comparison.onlyA(), "row") + ", only " + other

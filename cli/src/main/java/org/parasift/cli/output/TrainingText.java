@@ -54,12 +54,57 @@ public final class TrainingText {
     /** Describes such a run without the {@linkplain #nextCommand next command}. */
     public static String details(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
         TrainRun.Result result = run.training();
-        String topic = result.model().manifest().get(FineTuner.TOPIC);
         return data(result, from)
-                + table(run.selection())
-                + (topic == null ? "" : "topic     " + topic + "\n") + "\n"
                 + (result.evaluation().onTrainingData() ? "" : ScoreTable.of(result.evaluation()) + "\n")
-                + written(result, toFile);
+                + conclusion(run, toFile);
+    }
+
+    /** Describes such a run without its score tables, so that it fits on one screen. */
+    public static String brief(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
+        return data(run.training(), from) + conclusion(run, toFile)
+                + "more      add --report FILE.html, or redirect the output, for all scores\n";
+    }
+
+    private static String conclusion(FineTuneRun.Result run, boolean toFile) throws IOException {
+        return table(run.selection())
+                + gain(run.selection())
+                + fineTuning(run.training().model())
+                + written(run.training(), toFile);
+    }
+
+    /** Compares the chosen model with the last candidate, which is the base model with the same topic setting. */
+    private static String gain(ModelSelection selection) {
+        ModelSelection.Candidate base =
+                selection.candidates().get(selection.candidates().size() - 1);
+        Optional<Decisions> chosen = selection.candidates().stream()
+                .filter(ModelSelection.Candidate::chosen)
+                .findFirst()
+                .flatMap(ModelSelection.Candidate::heldOut);
+        if (chosen.isEmpty() || base.heldOut().isEmpty()) {
+            return "";
+        }
+        double f1 = shown(chosen.get().f1()) - shown(base.heldOut().get().f1());
+        double kept = shown(chosen.get().kept()) - shown(base.heldOut().get().kept());
+        if (f1 == 0 && kept == 0) {
+            return "gain      none: " + base.name() + " scores the same on these articles\n";
+        }
+        return "gain      spam F1 " + Figures.signed(f1) + ", on-topic recall " + Figures.signed(kept)
+                + " compared with " + base.name() + "\n";
+    }
+
+    private static double shown(double score) {
+        return Double.parseDouble(Figures.score(score));
+    }
+
+    /** Describes what fine-tuning did to the topic filter, and which labels it left out. Empty for other models. */
+    public static String fineTuning(Model model) {
+        String topic = model.manifest().get(FineTuner.TOPIC);
+        int leftOut = Integer.parseInt(model.manifest().getOrDefault(FineTuner.LEFT_OUT, "0"));
+        return (topic == null ? "" : "topic     " + topic + "\n")
+                + (leftOut == 0
+                        ? ""
+                        : "left out  " + Figures.count(leftOut, "spam paragraph")
+                                + " whose wording is that of story text\n");
     }
 
     private static String data(TrainRun.Result result, Path from) {

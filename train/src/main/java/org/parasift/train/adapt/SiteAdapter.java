@@ -21,6 +21,9 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.tuning.StoryLoss;
+import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Adapts a model to one site, repeatedly as labels arrive. Unlabelled articles supply the site's templates, and
@@ -73,7 +76,8 @@ public final class SiteAdapter {
             throw new IllegalArgumentException(sites.size() + " sites for " + articles.size() + " articles");
         }
         if (!FineTuner.supports(model)) {
-            throw new IllegalArgumentException("adaptation requires a tree model whose second label is spam");
+            throw new IllegalArgumentException(
+                    "adaptation requires a tree model or a network whose second label is spam");
         }
         this.model = model;
         this.before = ParagraphClassifier.of(model);
@@ -93,12 +97,17 @@ public final class SiteAdapter {
 
     /**
      * Cross-validates the adaptation. Articles that trained the original model are used for training in every fold and are
-     * never scored.
+     * never scored. Where adaptation turns the topic filter off, it is off for the original model too.
      *
      * @param labelled articles with the model's labels
      * @return empty if fewer than {@value #MIN_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public Optional<HeldOut> heldOut(Corpus labelled, long seed) {
+        return effect(labelled, seed).map(effect -> new HeldOut(effect.after(), effect.comparison()));
+    }
+
+    /** Does what {@link #heldOut} does, and also counts the story text that is lost. Internal to Parasift. */
+    public Optional<AdaptationEffect> effect(Corpus labelled, long seed) {
         Set<String> known = Set.copyOf(Evaluation.leaked(before, labelled));
         Split split = Split.withinSite(labelled.without(known), seed);
         if (split.groups() < MIN_HELD_OUT) {
@@ -108,16 +117,26 @@ public final class SiteAdapter {
                 .filter(row -> known.contains(row.article().id()))
                 .toList();
         FineTuner tuner = tuner(seed);
-        List<Prediction> fresh = CrossValidator.DEFAULT.predictions(split.folds(), fold -> {
+        List<Prediction> old = new ArrayList<>();
+        List<Prediction> fresh = new ArrayList<>();
+        for (FoldPair fold : CrossValidator.DEFAULT.map(split.folds(), index -> {
             List<Example> train = new ArrayList<>(taught);
-            train.addAll(split.train(fold));
+            train.addAll(split.train(index));
             Model adapted = recurringLines.addTo(tuner.fit(train), train);
-            return CrossValidator.Fold.decided(adapted, model.labels(), split.test(fold));
-        });
-        List<Prediction> old = Evaluation.decisions(
-                before, model.labels(), fresh.stream().map(Prediction::example).toList());
-        return Optional.of(
-                new HeldOut(fresh, PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed)));
+            List<Example> test = split.test(index);
+            return new FoldPair(decisions(TopicSetting.like(adapted, model), test), decisions(adapted, test));
+        })) {
+            old.addAll(fold.before());
+            fresh.addAll(fold.after());
+        }
+        PairedComparison comparison = PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed);
+        return Optional.of(new AdaptationEffect(fresh, comparison, StoryLoss.of(old, fresh)));
+    }
+
+    private record FoldPair(List<Prediction> before, List<Prediction> after) {}
+
+    private static List<Prediction> decisions(Model of, List<Example> rows) {
+        return Evaluation.decisions(ParagraphClassifier.of(of), of.labels(), rows);
     }
 
     private FineTuner tuner(long seed) {

@@ -1,13 +1,16 @@
 package org.parasift.train.finetune;
 
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FineTuning;
+import org.parasift.classify.internal.weights.Logistic;
 
 /**
  * Fits the linear correction of a model's spam score.
@@ -16,37 +19,82 @@ import org.parasift.classify.FineTuning;
  * therefore a feature, and pseudo-examples hold its weight near 1 and the intercept near 0: in these examples the base model
  * gives odds of 11 to 1 and is right 11 times out of 12.
  *
- * <p>Word weights are safe to learn from any amount of data. Dense features, the scale and the
- * intercept affect every paragraph, and learning them from 5 to 20 articles lowers F1 on other sites by up to 0.06. They are
- * therefore released gradually, between {@value #FEW_ARTICLES} and {@value #MANY_ARTICLES} articles.
+ * <p>Three things keep the correction near zero wherever the labels say nothing. Words that are common in stories get a
+ * {@link WordPenalty}. Spam that the base model takes for story text is left out unless it recurs: it is usually another
+ * article, whose words are those of any story. Dense features, the scale and the intercept affect every paragraph, so they are
+ * released gradually, between {@value #FEW_ARTICLES} and {@value #MANY_ARTICLES} articles, as is the spam that was left out.
  */
 final class CorrectionFit {
-    private static final double COST = 5;
+    private static final double COST = 10;
+
     private static final int FEW_ARTICLES = 50;
     private static final int MANY_ARTICLES = 300;
 
-    /** The value of a dense feature's flag once it is fully released. Sparse features have a norm of 1. */
-    private static final double FLAG_VALUE = 0.08;
+    /** The value of a dense feature's flag once it is fully released. Sparse features have a norm of at most 1. */
+    private static final double FLAG_VALUE = 0.06;
+
+    /** The log-odds below which the base model takes a paragraph for story text, with few and with many articles. */
+    private static final double STORY_WITH_FEW = -2;
+
+    private static final double STORY_WITH_MANY = -8;
+
+    /** More such paragraphs in one article are other articles, even if they recur. */
+    private static final int LONGEST_NOTICE = 6;
 
     private static final int ODDS = 11;
     private static final int MAX_PRIOR_ROUNDS = 160;
 
-    private CorrectionFit() {}
+    private final double release;
+    private final Calibration.Platt platt;
+    private final WordPenalty penalty;
 
-    record Result(FineTuning tuning, SortedMap<String, String> provenance) {}
+    /** A fitted correction, for uncalibrated scores. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Result(
+            double scale,
+            double bias,
+            long[] keys,
+            double[] weights,
+            boolean dense,
+            SortedMap<String, String> provenance) {
+        FineTuning tuning() {
+            return FineTuning.of(scale, bias, keys, weights, dense);
+        }
 
-    /** Fits the correction. {@code newArticles} excludes the base model's training articles, where it is overconfident. */
-    static Result of(List<TrainingRow> rows, int newArticles, Calibration calibration) {
-        Calibration.Platt platt = calibration instanceof Calibration.Platt own ? own : new Calibration.Platt(1, 0);
-        double release = release(newArticles);
+        /** Returns a function to the corrected score. */
+        ToDoubleFunction<TrainingRow.Input> scorer() {
+            Map<Long, Double> byKey = new HashMap<>();
+            for (int i = 0; i < keys.length; i++) {
+                byKey.put(keys[i], weights[i]);
+            }
+            return input -> {
+                double score = scale * input.score() + bias;
+                for (int i = 0; i < input.keys().length; i++) {
+                    score += byKey.getOrDefault(input.keys()[i], 0.0)
+                            * (i < input.values().length ? input.values()[i] : 1);
+                }
+                return score;
+            };
+        }
+    }
+
+    /** Prepares the fit. {@code newArticles} excludes the base model's training articles, where it is overconfident. */
+    CorrectionFit(int newArticles, Calibration calibration, WordPenalty penalty) {
+        this.release = release(newArticles);
+        this.platt = calibration instanceof Calibration.Platt own ? own : new Calibration.Platt(1, 0);
+        this.penalty = penalty;
+    }
+
+    /** Fits the correction. The rows may be empty. */
+    Result of(List<TrainingRow> all) {
+        List<TrainingRow> rows = learnable(all).stream().map(this::penalized).toList();
         double flag = FLAG_VALUE * release;
         LogisticRegression regression = new LogisticRegression();
         addPrior(regression, (int) Math.min(MAX_PRIOR_ROUNDS, Math.ceil(1 / (release * release))));
-
         DesignMatrix design = new DesignMatrix(rows, flag);
         for (int r = 0; r < rows.size(); r++) {
             TrainingRow row = rows.get(r);
-            regression.add(row.spam(), design.row(r, platt.slope() * row.input().score() + platt.intercept()));
+            regression.add(row.spam(), design.row(r, logOdds(row.input().score())));
         }
         LogisticRegression.Fit fit = regression.fit(design.columns(), COST, 1);
         DesignMatrix.Weights weights = design.weights(fit.weights());
@@ -54,25 +102,54 @@ final class CorrectionFit {
         // The model applies its calibration after the correction, so convert back to uncalibrated scores.
         double scale = fit.weights()[DesignMatrix.BASE];
         double bias = (fit.bias() + weights.bias() + (scale - 1) * platt.intercept()) / platt.slope();
-        double[] values = Arrays.stream(weights.values())
-                .map(weight -> weight / platt.slope())
-                .toArray();
-        return new Result(FineTuning.of(scale, bias, weights.keys(), values, flag > 0), fit.provenance());
+        double[] values = new double[weights.keys().length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = weights.values()[i] * penalty.factor(weights.keys()[i]) / platt.slope();
+        }
+        return new Result(scale, bias, weights.keys(), values, flag > 0, fit.provenance());
+    }
+
+    /** Returns the rows that enter the regression. */
+    List<TrainingRow> learnable(List<TrainingRow> rows) {
+        Map<Integer, Long> perArticle = rows.stream()
+                .filter(row -> row.recurs() && isSpamLikeStory(row))
+                .collect(Collectors.groupingBy(TrainingRow::article, Collectors.counting()));
+        return rows.stream()
+                .filter(row -> !isSpamLikeStory(row)
+                        || (row.recurs() && perArticle.getOrDefault(row.article(), 0L) <= LONGEST_NOTICE))
+                .toList();
+    }
+
+    private boolean isSpamLikeStory(TrainingRow row) {
+        return row.spam()
+                && logOdds(row.input().score()) < STORY_WITH_FEW + release * (STORY_WITH_MANY - STORY_WITH_FEW);
+    }
+
+    private TrainingRow penalized(TrainingRow row) {
+        float[] values = row.input().values().clone();
+        for (int i = 0; i < values.length; i++) {
+            values[i] *= (float) penalty.factor(row.input().keys()[i]);
+        }
+        return row.with(values);
+    }
+
+    /** Returns the spam probability for an uncalibrated score. */
+    double probability(double score) {
+        return Logistic.of(logOdds(score));
+    }
+
+    private double logOdds(double score) {
+        return platt.slope() * score + platt.intercept();
     }
 
     private static double release(int newArticles) {
         return Math.max(0, Math.min(1, (double) (newArticles - FEW_ARTICLES) / (MANY_ARTICLES - FEW_ARTICLES)));
     }
 
-    /**
-     * Moves the drop threshold towards 0.5 as the probabilities become calibrated on the new data. The base model's threshold
-     * was selected for a recall on its own data, which does not carry over, and costs up to 0.03 F1.
-     */
-    static DecisionPolicy policy(DecisionPolicy base, int newArticles) {
+    /** Returns the lowest drop threshold that may be selected. It moves towards 0.5 as there is more story to check it on. */
+    static double lowestThreshold(DecisionPolicy base, int newArticles) {
         double exact = base.drop() - Math.sqrt(release(newArticles)) * Math.max(0, base.drop() - 0.5);
-        // Reports print thresholds in full. Rounding up keeps more text.
-        double drop = Math.min(base.drop(), Math.ceil(exact * 10_000) / 10_000);
-        return new DecisionPolicy(base.dropLabel(), Math.min(base.review(), drop), drop);
+        return Math.min(base.drop(), Math.ceil(exact * 10_000) / 10_000);
     }
 
     private static void addPrior(LogisticRegression regression, int rounds) {

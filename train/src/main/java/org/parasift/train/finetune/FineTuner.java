@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -30,11 +32,13 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.fit.Fitter;
+import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Fine-tunes a news model on labelled articles. The network or trees and the calibration stay as they are. A logistic regression
  * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and the topic filter follows the labels: an article whose
- * paragraphs are all labelled spam is off-topic.
+ * paragraphs are all labelled spam is off-topic. The drop threshold is selected to keep as much of the labelled story as the
+ * base model does.
  *
  * <pre>{@code
  * Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fit(corpus);
@@ -44,7 +48,10 @@ import org.parasift.train.fit.Fitter;
  */
 public final class FineTuner {
     /** The manifest key that describes what happened to the topic filter. */
-    public static final String TOPIC = "fineTuning.topic";
+    public static final String TOPIC = TopicSetting.KEY;
+
+    /** The manifest key for the number of spam paragraphs that were not learned, because they read like story text. */
+    public static final String LEFT_OUT = "fineTuning.leftOut";
 
     /** Larger data sets are sampled, by whole articles, down to this number of paragraphs. */
     public static final int MOST_PARAGRAPHS = 40_000;
@@ -54,6 +61,7 @@ public final class FineTuner {
     /** The manifest entry that {@link Model#withDropThreshold} adds. */
     private static final String MOVED_THRESHOLD = "topicFilter.dropThreshold";
 
+    private static final String THRESHOLD = "fineTuning.dropThreshold";
     private static final String HASH = "data.sha256.";
     private static final String VERSION = "version.parasift";
     private static final int NAMED = 200;
@@ -62,6 +70,7 @@ public final class FineTuner {
     private final ParagraphClassifier classifier;
     private final ParagraphClassifier anyTopic;
     private final Sketches known;
+    private final WordPenalty penalty;
     private final long seed;
     private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
 
@@ -71,7 +80,8 @@ public final class FineTuner {
      * The base model's inputs by paragraph, omitting unsupported languages, whether its topic filter drops the
      * article, and the paragraphs that it then drops.
      */
-    private record Extracted(Map<Integer, TrainingRow.Input> inputs, boolean rejected, Set<Integer> dropped) {}
+    private record Extracted(
+            Map<Integer, TrainingRow.Input> inputs, boolean rejected, Set<Integer> dropped, boolean isEnglish) {}
 
     /**
      * Prepares to fine-tune a model, which may itself be fine-tuned. The seed is for sampling large data sets.
@@ -88,6 +98,7 @@ public final class FineTuner {
         this.classifier = ParagraphClassifier.of(withoutTemplates);
         this.anyTopic = ParagraphClassifier.of(withoutTemplates.anySubject());
         this.known = Sketches.parse(base.manifest().getOrDefault(Evaluation.SKETCHES, ""));
+        this.penalty = new WordPenalty(base.recipe().compile(base.knowledge()));
         this.seed = seed;
     }
 
@@ -131,8 +142,21 @@ public final class FineTuner {
      * may be empty or have only one label.
      */
     public Model fit(List<Example> rows) {
+        return fit(rows, OptionalDouble.empty());
+    }
+
+    /** Fits a model for scoring in half the time, with a given drop threshold where it would otherwise select one. */
+    public Model fit(List<Example> rows, double dropThreshold) {
+        return fit(rows, OptionalDouble.of(dropThreshold));
+    }
+
+    private Model fit(List<Example> rows, OptionalDouble dropThreshold) {
         List<List<Example>> articles = sample(rows);
         List<Extracted> extracted = articles.parallelStream().map(this::extract).toList();
+        Recurrence recurrence = new Recurrence(articles.stream()
+                .flatMap(List::stream)
+                .filter(FineTuner::isSpam)
+                .toList());
         List<TopicFit.Labelled> topics = new ArrayList<>();
         List<TrainingRow> paragraphs = new ArrayList<>();
         List<Article> teaching = new ArrayList<>();
@@ -142,52 +166,77 @@ public final class FineTuner {
             if (article.inputs().isEmpty()) {
                 continue;
             }
-            List<Example> kept =
-                    own.stream().filter(row -> !row.label().equals(SPAM)).toList();
-            // Keeping a paragraph that the filter spares, such as one in another language, does not contradict it.
-            boolean onTopic = kept.stream()
-                    .anyMatch(row -> !article.rejected() || article.dropped().contains(row.paragraph()));
-            // If only the spam is labelled, the other paragraphs may be a story, so the topic is unknown.
-            boolean offTopic = kept.isEmpty()
-                    && own.size() == own.get(0).article().paragraphs().size();
-            if (onTopic || offTopic) {
-                topics.add(new TopicFit.Labelled(own.get(0).article(), onTopic, article.rejected()));
-            }
+            Optional<TopicFit.Labelled> topic = topicOf(own, article);
+            topic.ifPresent(topics::add);
             // The prose of an off-topic article must not teach that prose is boilerplate.
-            if (onTopic || !base.judgesSubject() || isMinority(own)) {
-                teaching.add(own.get(0).article());
+            if (topic.filter(TopicFit.Labelled::onTopic).isPresent() || !base.judgesSubject() || isMinority(own)) {
                 for (Example row : own) {
                     TrainingRow.Input input = article.inputs().get(row.paragraph());
                     if (input != null) {
-                        paragraphs.add(new TrainingRow(input, row.label().equals(SPAM)));
+                        boolean recurs = isSpam(row) && recurrence.recurs(row);
+                        paragraphs.add(new TrainingRow(input, isSpam(row), teaching.size(), recurs));
                     }
                 }
+                teaching.add(own.get(0).article());
             }
         }
         TopicFit topic = TopicFit.of(base, topics);
-        Model model = topic.model();
-        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        // Only this entry and the model's options carry over.
-        manifest.keySet().retainAll(List.of("subject"));
+        SortedMap<String, String> manifest = new TreeMap<>(topic.model().manifest());
+        // Only these entries and the model's options carry over.
+        manifest.keySet().retainAll(List.of("subject", THRESHOLD));
         manifest.put(TOPIC, topic.description());
         manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
-        if (!paragraphs.isEmpty()) {
-            int newArticles = teaching.size() - known.copies(teaching).size();
-            CorrectionFit.Result fitted = CorrectionFit.of(paragraphs, newArticles, base.calibration());
-            model = model.fineTuned(fitted.tuning());
-            if (!hasSelectedThresholds()) {
-                model = model.with(CorrectionFit.policy(base.policy(), newArticles));
-            }
-            manifest.putAll(fitted.provenance());
-            manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
+        Model model = topic.model().withManifest(manifest);
+        int newArticles = teaching.size() - known.copies(teaching).size();
+        return paragraphs.isEmpty() ? model : corrected(model, paragraphs, newArticles, dropThreshold);
+    }
+
+    private static boolean isSpam(Example row) {
+        return row.label().equals(SPAM);
+    }
+
+    /** Returns what the labels of an article say about its topic, if anything. */
+    private static Optional<TopicFit.Labelled> topicOf(List<Example> rows, Extracted extracted) {
+        Article article = rows.get(0).article();
+        List<Example> kept = rows.stream().filter(row -> !isSpam(row)).toList();
+        // Keeping a paragraph that the filter spares, such as one in another language, does not contradict it.
+        boolean onTopic = kept.stream()
+                .anyMatch(row -> !extracted.rejected() || extracted.dropped().contains(row.paragraph()));
+        // If only the spam is labelled, the other paragraphs may be a story, so the topic is unknown.
+        boolean offTopic = kept.isEmpty() && rows.size() == article.paragraphs().size();
+        return onTopic || offTopic
+                ? Optional.of(new TopicFit.Labelled(article, onTopic, extracted.rejected(), extracted.isEnglish()))
+                : Optional.empty();
+    }
+
+    /** Adds the correction and its drop threshold to a model. */
+    private Model corrected(Model model, List<TrainingRow> rows, int newArticles, OptionalDouble dropThreshold) {
+        CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
+        CorrectionFit.Result fitted = fit.of(rows);
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        manifest.putAll(fitted.provenance());
+        manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
+        manifest.put(
+                LEFT_OUT, Integer.toString(rows.size() - fit.learnable(rows).size()));
+        double drop = base.policy().drop();
+        if (hasSelectedThresholds()) {
+            manifest.put(THRESHOLD, "that of the base model");
+        } else {
+            double lowest = CorrectionFit.lowestThreshold(base.policy(), newArticles);
+            drop = dropThreshold.orElseGet(() -> StoryThreshold.select(rows, fit, base.policy(), lowest));
+            manifest.put(THRESHOLD, Double.toString(drop));
         }
-        return model.withManifest(manifest);
+        Model tuned = model.fineTuned(fitted.tuning()).withManifest(manifest);
+        return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
     }
 
     /** Returns whether the user tuned or set the base model's thresholds, which then stay as they are. */
     private boolean hasSelectedThresholds() {
-        return base.manifest().keySet().stream()
-                .anyMatch(key -> key.endsWith("policy.goal") || key.equals(MOVED_THRESHOLD));
+        Map<String, String> manifest = base.manifest();
+        boolean byFineTuning = Double.toString(base.policy().drop()).equals(manifest.get(THRESHOLD));
+        return !byFineTuning
+                && manifest.keySet().stream()
+                        .anyMatch(key -> key.endsWith("policy.goal") || key.equals(MOVED_THRESHOLD));
     }
 
     /** Returns whether rows make up less than half of their article, so that the rest can be its story. */
@@ -245,7 +294,8 @@ public final class FineTuner {
         return new Extracted(
                 inputs,
                 dropped.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT),
-                dropped.stream().map(verdict -> verdict.paragraph().index()).collect(Collectors.toSet()));
+                dropped.stream().map(verdict -> verdict.paragraph().index()).collect(Collectors.toSet()),
+                !base.judgesSubject() || classifier.language(first.article()).equals("en"));
     }
 
     /** Finds readable names for the highest-weighted features. */

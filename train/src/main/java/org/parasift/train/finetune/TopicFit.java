@@ -15,6 +15,7 @@ import org.parasift.features.Idf;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
+import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Makes a model's topic filter agree with labelled articles. The filter is kept if it accepts the on-topic articles,
@@ -38,20 +39,23 @@ record TopicFit(Model model, String description) {
     private static final double MARGIN = 0.9;
 
     /** An article, whether any of its paragraphs is labelled on-topic, and whether the base model's filter drops it. */
-    record Labelled(Article article, boolean onTopic, boolean rejected) {}
+    record Labelled(Article article, boolean onTopic, boolean rejected, boolean isEnglish) {}
 
     static TopicFit of(Model base, List<Labelled> articles) {
         if (!base.judgesSubject() || articles.isEmpty()) {
             return new TopicFit(base, base.judgesSubject() ? "filter kept" : "no filter");
         }
-        List<Article> on = articles(articles, true);
-        List<Article> off = articles(articles, false);
+        long relevant = articles.stream().filter(Labelled::onTopic).count();
         long lost = articles.stream().filter(a -> a.rejected() && a.onTopic()).count();
         long rejected = articles.stream().filter(Labelled::rejected).count() - lost;
-        boolean accepted = lost <= TOLERATED * on.size()
-                || (rejected >= MIN_ARTICLES * lost && lost <= Math.max(1, TOLERATED_IF_USEFUL * on.size()));
+        boolean accepted = lost <= TOLERATED * relevant
+                || (rejected >= MIN_ARTICLES * lost && lost <= Math.max(1, TOLERATED_IF_USEFUL * relevant));
         long found = accepted ? rejected : 0;
-        if (on.size() >= MIN_ARTICLES && off.size() >= found + MIN_ARTICLES) {
+        List<Article> on = english(articles, true);
+        List<Article> off = english(articles, false);
+        // A new filter reads only English, so it must not replace one that serves the other articles.
+        boolean isMostlyEnglish = 2 * (on.size() + off.size()) > articles.size();
+        if (isMostlyEnglish && on.size() >= MIN_ARTICLES && off.size() >= found + MIN_ARTICLES) {
             Tokenizer tokenizer = base.recipe().compile(base.knowledge()).tokenizer();
             List<TopicModel> folds = IntStream.range(0, FOLDS)
                     .mapToObj(fold -> fit(without(on, fold), without(off, fold), tokenizer))
@@ -65,18 +69,22 @@ record TopicFit(Model model, String description) {
                 return new TopicFit(
                         base.withTopicModel(
                                 fit(on, off, tokenizer).withThreshold(threshold).named("your topic")),
-                        "filter learned from " + on.size() + " on-topic and " + off.size() + " off-topic articles");
+                        TopicSetting.LEARNED + " from " + on.size() + " on-topic and " + off.size()
+                                + " off-topic articles"
+                                + (on.size() + off.size() < articles.size()
+                                        ? "; it checks only English articles"
+                                        : ""));
             }
         }
-        String drops = lost + " of " + on.size() + " on-topic articles";
+        String drops = lost + " of " + relevant + " on-topic articles";
         return accepted
                 ? new TopicFit(base, "filter kept; it drops " + drops)
                 : new TopicFit(base.anySubject(), "filter disabled; it would drop " + drops);
     }
 
-    private static List<Article> articles(List<Labelled> articles, boolean onTopic) {
+    private static List<Article> english(List<Labelled> articles, boolean onTopic) {
         return articles.stream()
-                .filter(labelled -> labelled.onTopic() == onTopic)
+                .filter(labelled -> labelled.isEnglish() && labelled.onTopic() == onTopic)
                 .map(Labelled::article)
                 .toList();
     }

@@ -1,8 +1,17 @@
 package org.parasift.train.finetune;
 
-/** Holds a paragraph's inputs and its label. */
-record TrainingRow(Input input, boolean spam) {
+/**
+ * Holds a paragraph's inputs and its label.
+ *
+ * @param article the number of its article
+ * @param recurs whether it is spam that another labelled article has too
+ */
+record TrainingRow(Input input, boolean spam, int article, boolean recurs) {
     /** The base model's uncalibrated score and a paragraph's keys: first sparse features with {@code values}, then flags. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Input(double score, long[] keys, float[] values) {}
+
+    TrainingRow with(float[] values) {
+        return new TrainingRow(new Input(input.score, input.keys, values), spam, article, recurs);
+    }
 }

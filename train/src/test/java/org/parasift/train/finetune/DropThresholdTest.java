@@ -11,7 +11,7 @@ class DropThresholdTest {
     @ValueSource(ints = {0, 5, 100, 227, 5000})
     void aFineTunedThresholdHasAtMostFourDecimals(int articles) {
         DecisionPolicy base = new DecisionPolicy("spam", 0.2, 0.7426);
-        double drop = CorrectionFit.policy(base, articles).drop();
+        double drop = CorrectionFit.lowestThreshold(base, articles);
         assertThat(drop).isBetween(0.5, base.drop());
         assertThat(Double.toString(drop)).matches("0\\.\\d{1,4}");
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,9 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
+import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
 import org.parasift.train.news.internal.development.ModelPair;
 import picocli.CommandLine.Command;
@@ -132,13 +135,14 @@ public final class CompareCommand extends BaseCommand {
         List<Example> fair = Evaluation.unseen(corpus, leaked);
         boolean known =
                 fair.stream().anyMatch(row -> leaked.contains(row.article().id()));
-        PairedComparison comparison = PairedComparison.of(
-                labels,
-                Evaluation.decisions(one, labels, fair),
-                Evaluation.decisions(two, labels, fair),
-                unit.of(corpus),
-                seed);
+        List<Prediction> ofA = Evaluation.decisions(one, labels, fair);
+        List<Prediction> ofB = Evaluation.decisions(two, labels, fair);
+        PairedComparison comparison = PairedComparison.of(labels, ofA, ofB, unit.of(corpus), seed);
+        Optional<StoryLoss> story =
+                labels.equals(List.of("on-topic", "spam")) ? Optional.of(StoryLoss.of(ofA, ofB)) : Optional.empty();
         ObjectNode figures = comparison.toJson();
+        story.ifPresent(loss ->
+                figures.putObject("onTopicRecall").put("a", loss.keptBefore()).put("b", loss.keptAfter()));
         TrainedOn.files(first, corpus).forEach(figures.putArray("trainedOnA")::add);
         TrainedOn.files(second, corpus).forEach(figures.putArray("trainedOnB")::add);
         leaked.forEach(figures.putArray("leaked")::add);
@@ -152,7 +156,7 @@ public final class CompareCommand extends BaseCommand {
             figures.put("sentence", sentence);
         }
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
-        json.write(console, text(corpus, comparison, leftOut) + sentence + "\n", () -> figures);
+        json.write(console, text(corpus, comparison, story, leftOut) + sentence + "\n", () -> figures);
     }
 
     private Model read(ModelOption name) throws IOException {
@@ -164,14 +168,14 @@ public final class CompareCommand extends BaseCommand {
         return "A         " + a + "\nB         " + b + "\ndata      " + dataName;
     }
 
-    private String text(Corpus corpus, PairedComparison comparison, List<String> leftOut) {
+    private String text(Corpus corpus, PairedComparison comparison, Optional<StoryLoss> story, List<String> leftOut) {
         return header(corpus.name()) + ": "
                 + Figures.count(comparison.rows(), corpus.plain() ? "text" : "paragraph")
                 + (corpus.plain() ? "" : " in " + Figures.count(comparison.articles(), "article"))
                 + independent(comparison)
                 + "\n"
                 + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn("either model", leftOut) + "\n") + "\n"
-                + ComparisonText.figures(comparison, "A", "B");
+                + ComparisonText.figures(comparison, story, "A", "B");
     }
 
     private static String independent(PairedComparison comparison) {

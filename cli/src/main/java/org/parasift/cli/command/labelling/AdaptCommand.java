@@ -17,14 +17,15 @@ import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.TrainingText;
 import org.parasift.text.Article;
 import org.parasift.train.adapt.Adaptation;
 import org.parasift.train.adapt.SiteAdapter;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
-import org.parasift.train.eval.PairedComparison;
-import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.RawArticle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
         footer = """
 
                 Unlabelled articles alone remove the lines that recur, as the templates command does. With labels, the model is \
-                cross-validated before and after, and a model that scores worse is not written.
+                cross-validated before and after, and a model that scores worse or loses more story text is not written.
 
                 Examples:
                   parasift adapt --unlabelled crawl/ labelled.csv -o site.psm
@@ -71,7 +72,7 @@ public final class AdaptCommand extends BaseCommand {
             description = "Model file, or - for standard output.")
     private @Nullable Path output;
 
-    @Option(names = "--anyway", description = "Write the model even if it scores worse.")
+    @Option(names = "--anyway", description = "Write the model even if it scores worse or loses more story text.")
     private boolean anyway;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
@@ -101,19 +102,19 @@ public final class AdaptCommand extends BaseCommand {
         Adaptation adapted = Adaptation.of(site, labelled, seed);
         StringBuilder text = new StringBuilder(text(articles, labelled, adapted));
         List<String> known = Evaluation.leaked(ParagraphClassifier.of(old), labelled);
-        Optional<PairedComparison> comparison = site.heldOut(labelled, seed).map(SiteAdapter.HeldOut::comparison);
-        comparison.ifPresentOrElse(
+        Optional<AdaptationEffect> effect = site.effect(labelled, seed);
+        effect.ifPresentOrElse(
                 found -> text.append("\nheld out  by article, before and after")
                         .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
                         .append("\n\n")
-                        .append(ComparisonText.of(found, "before", "after")),
+                        .append(ComparisonText.of(found.comparison(), found.story(), "before", "after")),
                 () -> text.append("warning   the model was not evaluated: that requires at least ")
                         .append(Adaptation.LEAST_HELD_OUT)
                         .append(" distinct labelled articles that did not train the original model\n"));
-        boolean worse = comparison.isPresent() && comparison.get().f1().value() < 0;
+        Optional<String> objection = effect.flatMap(AdaptCommand::objection);
         boolean toOut = OptionValues.isDash(to);
-        if (worse && !anyway) {
-            text.append("wrote     nothing: F1 is lower on these articles (--anyway writes it)\n");
+        if (objection.isPresent() && !anyway) {
+            text.append("wrote     nothing: ").append(objection.get()).append(" (--anyway writes it)\n");
             exitCode = ExitCode.BAD_INPUT;
         } else {
             ModelOption.write(console, adapted.model(), to);
@@ -122,13 +123,20 @@ public final class AdaptCommand extends BaseCommand {
         console.describe(text, toOut);
     }
 
+    private static Optional<String> objection(AdaptationEffect effect) {
+        if (effect.comparison().f1().value() < 0) {
+            return Optional.of("F1 is lower on these articles");
+        }
+        return Optional.of(effect.story()).filter(StoryLoss::isClear).map(loss -> "the model " + loss.describe());
+    }
+
     private String text(List<Article> articles, Corpus labelled, Adaptation adapted) {
         return "model     " + model.shown() + "\n"
                 + "learned   " + Figures.count(labelled.counted().size(), "labelled paragraph") + " of "
                 + Figures.count(labelled.articles().size(), "article") + "; "
                 + Figures.count(adapted.recurring(), "recurring line") + " in "
                 + Figures.count(articles.size(), "unlabelled article") + "\n"
-                + "topic     " + adapted.model().manifest().get(FineTuner.TOPIC) + "\n"
+                + TrainingText.fineTuning(adapted.model())
                 + "changed   the decision on " + Figures.count(adapted.changed(), "paragraph") + " of "
                 + Figures.grouped(adapted.paragraphs()) + "\n";
     }

@@ -34,7 +34,8 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
                 ? new FineTuner(model, settings.seed())::fit
                 : learner(run.training(), settings);
         String summary = TrainingText.details(run, settings.data(), toFile);
-        return new FinishedRun(run.training(), summary, learner, Optional.of(run.selection()));
+        String brief = TrainingText.brief(run, settings.data(), toFile);
+        return new FinishedRun(run.training(), summary, Optional.of(brief), learner, Optional.of(run.selection()));
     }
 
     /** Trains a linear model from scratch. */
@@ -46,7 +47,7 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
                 corpus, best, choice, new AfterChoice(progress, choice.isPresent() ? candidates.size() : 0));
         String summary =
                 TrainingText.details(result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), toFile);
-        return new FinishedRun(result, summary, learner(result, best), Optional.empty());
+        return new FinishedRun(result, summary, Optional.empty(), learner(result, best), Optional.empty());
     }
 
     private Choice choose(CandidateOptions options, List<Choice.Candidate> candidates) {

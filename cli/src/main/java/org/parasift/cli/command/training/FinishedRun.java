@@ -1,5 +1,6 @@
 package org.parasift.cli.command.training;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.cli.output.Console;
@@ -15,15 +16,24 @@ import org.parasift.train.report.Report;
  * A finished run of {@code train}.
  *
  * @param summary the text to print before the next command
+ * @param brief what a terminal gets instead, if the summary would scroll the result off the screen
  * @param learner repeats the fit on fewer rows, for the learning curve
  */
 record FinishedRun(
-        TrainRun.Result result, String summary, LearningCurve.Learner learner, Optional<ModelSelection> selection) {
-    Headline headline(String next) {
-        String scores = selection.isPresent()
-                ? Headline.scores(selection.get())
-                : Headline.scores(result.evaluation().scores());
-        return new Headline(scores, result.warnings(), next);
+        TrainRun.Result result,
+        String summary,
+        Optional<String> brief,
+        LearningCurve.Learner learner,
+        Optional<ModelSelection> selection) {
+    /** Prints the results, which end with the line that says how to use the model. */
+    void print(Console console, String next, boolean resultOnStandardOutput) throws IOException {
+        if (brief.isPresent()) {
+            boolean isBrief = Headline.isOnTerminal(console, resultOnStandardOutput);
+            console.describe((isBrief ? brief.get() : summary) + next, resultOnStandardOutput);
+        } else {
+            new Headline(Headline.scores(result.evaluation().scores()), result.warnings(), next)
+                    .print(console, summary + next, resultOnStandardOutput);
+        }
     }
 
     /** Computes the learning curve, unless the base model was trained on all articles. */

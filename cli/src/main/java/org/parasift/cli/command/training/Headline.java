@@ -2,11 +2,8 @@ package org.parasift.cli.command.training;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.StringJoiner;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
-import org.parasift.train.ModelSelection;
-import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 
@@ -28,31 +25,19 @@ record Headline(String result, List<String> warnings, String next) {
 
     /** Prints the details as {@link Console#describe} does, after this headline if they go to a terminal. */
     void print(Console console, CharSequence details, boolean resultOnStandardOutput) throws IOException {
-        boolean onTerminal = resultOnStandardOutput ? console.isTalkOnTerminal() : console.isOutputOnTerminal();
-        console.describe(onTerminal ? text() + details : details, resultOnStandardOutput);
+        console.describe(
+                isOnTerminal(console, resultOnStandardOutput) ? text() + details : details, resultOnStandardOutput);
+    }
+
+    /** Returns whether {@link Console#describe} writes to a terminal. */
+    static boolean isOnTerminal(Console console, boolean resultOnStandardOutput) {
+        return resultOnStandardOutput ? console.isTalkOnTerminal() : console.isOutputOnTerminal();
     }
 
     private String text() {
         String caveat =
                 warnings.isEmpty() ? "" : INDENT + "see " + Figures.count(warnings.size(), "warning") + " below";
         return "result    " + result + caveat + "\n" + next + "\n";
-    }
-
-    /** Describes the chosen model, and compares it with the other candidates. */
-    static String scores(ModelSelection selection) {
-        String chosen = "";
-        StringJoiner others = new StringJoiner(", ", INDENT + "spam F1 of the others: ", "").setEmptyValue("");
-        for (ModelSelection.Candidate one : selection.candidates()) {
-            if (one.chosen()) {
-                chosen = one.name() + ": "
-                        + one.heldOut()
-                                .map(Headline::scores)
-                                .orElse("not scored, because the starting model was trained on all of these articles");
-            } else {
-                one.heldOut().ifPresent(counts -> others.add(one.name() + " " + Figures.score(counts.f1())));
-            }
-        }
-        return chosen + others;
     }
 
     /** Describes the predicted labels. F1 comes first, because accuracy hides errors on a rare label. */
@@ -66,9 +51,5 @@ record Headline(String result, List<String> warnings, String next) {
     static String scores(MultiLabelScores scores) {
         return "micro F1 " + Figures.score(scores.microF1()) + ", macro F1 " + Figures.score(scores.macroF1())
                 + HELD_OUT;
-    }
-
-    private static String scores(Decisions counts) {
-        return "spam F1 " + Figures.score(counts.f1()) + ", on-topic recall " + Figures.score(counts.kept()) + HELD_OUT;
     }
 }

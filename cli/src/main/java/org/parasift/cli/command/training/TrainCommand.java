@@ -125,8 +125,7 @@ public final class TrainCommand extends BaseCommand {
     @Option(
             names = "--preset",
             paramLabel = "news",
-            description = "Train boosted trees like the built-in model's on your own articles. Requires --unlabelled"
-                    + " and takes several minutes.")
+            description = "Train boosted trees on your own articles. Requires --unlabelled and takes several minutes.")
     private @Nullable Preset preset;
 
     @Option(
@@ -172,7 +171,7 @@ public final class TrainCommand extends BaseCommand {
 
     /** Complete training recipes. */
     enum Preset {
-        /** The recipe of the built-in model. */
+        /** Boosted trees on the features of news paragraphs. */
         NEWS
     }
 
@@ -226,11 +225,14 @@ public final class TrainCommand extends BaseCommand {
         check(
                 shipped != null || (data != null && !unlabelled.isEmpty()),
                 "--preset news requires DATA and --unlabelled DIR");
-        XGBoostLibrary.require();
         if (shipped != null) {
             Settings settings = settingsFile.read(given(List.of("--seed")).isPresent() ? seed : null);
+            if (settings.integer("network.epochs") == 0) {
+                XGBoostLibrary.require();
+            }
             training.shipped(shipped, settings, Optional.ofNullable(cache));
         } else {
+            XGBoostLibrary.require();
             Corpus corpus = columns.read(console, data);
             List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled, columns);
             training.preset(corpus, raw, seed, columns.forFilesLike(Objects.requireNonNull(data), true));
@@ -313,7 +315,7 @@ public final class TrainCommand extends BaseCommand {
         List<String> reading =
                 columns.forFilesLike(settings.data(), !run.result().corpus().plain());
         String next = toFile ? TrainingText.nextCommand(run.result(), reading) : "";
-        run.headline(next).print(console, run.summary() + next, !toFile || report.instead());
+        run.print(console, next, !toFile || report.instead());
         if (report.isWanted()) {
             Optional<LearningCurve> curve = noLearningCurve ? Optional.empty() : run.learningCurve(console, settings);
             report.write(console, run.report(findings, curve, ReportOption.command(spec)));
