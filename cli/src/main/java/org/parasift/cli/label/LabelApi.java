@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -27,6 +28,9 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.tuning.StoryLoss;
 
 /**
  * Handles the labelling page's JSON requests. Text is returned as plain strings, which the page inserts as text.
@@ -120,7 +124,7 @@ public final class LabelApi implements AutoCloseable {
             case "label-all" -> labelAll(request);
             case "finish" -> finish(request);
             case "undo" -> undo();
-            case "try" -> saveModel();
+            case "try" -> saveModel(request.path("anyway").asBoolean());
             case "end" -> {
                 end.countDown();
                 yield state();
@@ -200,7 +204,14 @@ public final class LabelApi implements AutoCloseable {
             throw new IllegalArgumentException("kind " + kind + " is not valid for label " + label);
         }
         boolean wasDone = labelling.isDone(article);
-        labelling.label(article, paragraph, label, kind, request.path("sure").asBoolean(true) ? Sure.YES : Sure.NO);
+        int last = request.has("last")
+                ? number(request, "last", labelling.rows(article).size())
+                : paragraph;
+        if (last < paragraph) {
+            throw new IllegalArgumentException("last " + last + " (expected at least " + paragraph + ")");
+        }
+        Sure sure = request.path("sure").asBoolean(true) ? Sure.YES : Sure.NO;
+        labelling.label(article, paragraph, last, label, kind, sure);
         if (wasDone || labelling.isDone(article)) {
             teach();
         }
@@ -299,12 +310,15 @@ public final class LabelApi implements AutoCloseable {
                 counted.stream().filter(row -> row.metadata().accepted()).count();
         state.put("labels", counted.size()).put("accepted", accepted);
         if (lesson.heldOut().isPresent() && lesson.after().isPresent()) {
-            PairedComparison comparison = lesson.heldOut().get();
+            PairedComparison comparison = lesson.heldOut().get().comparison();
+            StoryLoss story = lesson.heldOut().get().story();
             Scores.Interval interval =
                     lesson.after().get().intervals().getOrDefault("f1 " + SPAM, Scores.Interval.UNKNOWN);
             state.putObject("figure")
                     .put("before", comparison.f1().a())
                     .put("after", comparison.f1().b())
+                    .put("keptBefore", story.keptBefore())
+                    .put("keptAfter", story.keptAfter())
                     .put("known", interval.isKnown())
                     .put("low", interval.low())
                     .put("high", interval.high())
@@ -319,7 +333,7 @@ public final class LabelApi implements AutoCloseable {
         return comparison.isClear() && comparison.f1().value() < 0;
     }
 
-    private JsonNode saveModel() throws IOException {
+    private JsonNode saveModel(boolean anyway) throws IOException {
         SiteTraining.Lesson lesson = training.await();
         ObjectNode answer = JSON.createObjectNode().set("state", state());
         List<DecisionChange> changes = training.changes();
@@ -334,12 +348,18 @@ public final class LabelApi implements AutoCloseable {
                     .put("text", row.text())
                     .put("dropped", isDropped(change));
         });
-        boolean worse = lesson.heldOut().filter(LabelApi::isWorse).isPresent();
-        boolean clear = lesson.heldOut().filter(PairedComparison::isClear).isPresent();
+        Optional<PairedComparison> comparison = lesson.heldOut().map(AdaptationEffect::comparison);
+        Optional<StoryLoss> loss = lesson.heldOut().map(AdaptationEffect::story).filter(StoryLoss::isClear);
+        loss.ifPresent(found -> answer.put("storyLoss", found.describe()));
+        boolean worse = loss.isPresent() || comparison.filter(LabelApi::isWorse).isPresent();
+        boolean clear = comparison.filter(PairedComparison::isClear).isPresent();
+        Map<String, String> manifest = lesson.classifier().model().manifest();
         answer.put("paragraphs", lesson.latest().paragraphs())
                 .put("worse", worse)
-                .put("unknown", !clear);
-        if (!worse) {
+                .put("unknown", !clear)
+                .put("topic", manifest.getOrDefault(FineTuner.TOPIC, ""))
+                .put("leftOut", Integer.parseInt(manifest.getOrDefault(FineTuner.LEFT_OUT, "0")));
+        if (!worse || anyway) {
             output.write(lesson.classifier().model());
             answer.put("model", model.toString()).put("command", command());
         }

@@ -126,7 +126,17 @@ public final class Labelling {
     /** Labels a paragraph. The kind may be empty. Unsure labels are excluded from training and scoring. */
     public synchronized void label(int article, int paragraph, String label, String kind, Sure sure)
             throws IOException {
-        change(article, paragraph, row -> row.paragraph() == paragraph ? labelled(row, label, kind, sure, false) : row);
+        label(article, paragraph, paragraph, label, kind, sure);
+    }
+
+    /** Labels the paragraphs from {@code first} to {@code last}, inclusive, in one undoable step. */
+    synchronized void label(int article, int first, int last, String label, String kind, Sure sure) throws IOException {
+        change(
+                article,
+                first,
+                row -> row.paragraph() >= first && row.paragraph() <= last
+                        ? labelled(row, label, kind, sure, false)
+                        : row);
     }
 
     /**

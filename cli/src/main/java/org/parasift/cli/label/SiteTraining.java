@@ -19,8 +19,8 @@ import org.parasift.train.adapt.LabellingOrder;
 import org.parasift.train.adapt.LatestEffect;
 import org.parasift.train.adapt.SiteAdapter;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.tuning.AdaptationEffect;
 
 /** Adapts the model in the background as labels arrive. Of the requests made while it is busy, only the last is run. Thread-safe. */
 final class SiteTraining implements AutoCloseable {
@@ -42,7 +42,7 @@ final class SiteTraining implements AutoCloseable {
     record Lesson(
             int labelled,
             ParagraphClassifier classifier,
-            Optional<PairedComparison> heldOut,
+            Optional<AdaptationEffect> heldOut,
             Optional<Scores> after,
             List<Integer> order,
             LatestEffect latest) {}
@@ -126,7 +126,7 @@ final class SiteTraining implements AutoCloseable {
         }
         SiteAdapter site = adapter;
         ParagraphClassifier after = ParagraphClassifier.of(site.adapted(labelled, SEED));
-        Optional<SiteAdapter.HeldOut> heldOut = site.heldOut(labelled, SEED);
+        Optional<AdaptationEffect> heldOut = site.effect(labelled, SEED);
         Set<String> done = labelled.articles().stream().map(Article::id).collect(Collectors.toSet());
         Set<Integer> numbers = IntStream.range(0, articles.size())
                 .filter(article -> done.contains(articles.get(article).id()))
@@ -135,7 +135,7 @@ final class SiteTraining implements AutoCloseable {
         return new Lesson(
                 labelled.articles().size(),
                 after,
-                heldOut.map(SiteAdapter.HeldOut::comparison),
+                heldOut,
                 heldOut.map(of -> Scores.of(before.model().labels(), of.after(), SEED)),
                 LabellingOrder.of(after, articles, numbers),
                 LatestEffect.of(site, after, articles, labelled, SEED));

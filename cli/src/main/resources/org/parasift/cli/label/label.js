@@ -5,7 +5,7 @@ const KINDS = ['teaser', 'blurb', 'repeat', 'byline', 'promo', 'furniture', 'off
 const NOTICES = {
   blind: 'Test set: drop boilerplate and off-topic articles yourself. Enter keeps the other paragraphs.',
   offTopic: 'The topic filter drops this article. If it is relevant, choose “Keep story”, which drops only its boilerplate.',
-  unsupported: 'The model cannot find or learn boilerplate in this language.',
+  unsupported: 'The model cannot find or learn boilerplate in this text.',
 };
 const KEY = 'parasift-key';
 const by = id => document.getElementById(id);
@@ -13,6 +13,8 @@ const by = id => document.getElementById(id);
 let key = '';
 let article = null;
 let chosen = 0;
+// The other end of the selected range.
+let anchor = 0;
 let curve = [];
 let waiting = 0;
 let listed = '';
@@ -73,7 +75,12 @@ async function start() {
   } else {
     key = localStorage.getItem(KEY) || '';
   }
-  await show(await ask('next'));
+  try {
+    await show(await ask('next'));
+  } finally {
+    by('loading').hidden = true;
+    by('article').removeAttribute('aria-busy');
+  }
   state(await ask('state'));
 }
 
@@ -112,7 +119,9 @@ async function show(next, at = 0) {
     row.setAttribute('role', 'option');
     row.append(make('div', 'text', paragraph.text), make('div', 'note'));
     row.firstChild.dir = 'auto';
-    row.addEventListener('click', () => move(() => row.isConnected && choose(i)));
+    // Shift would otherwise also select the text in between.
+    row.addEventListener('mousedown', event => event.shiftKey && event.preventDefault());
+    row.addEventListener('click', event => move(() => row.isConnected && choose(i, true, event.shiftKey)));
     list.append(row);
     draw(i);
   });
@@ -156,11 +165,17 @@ function draw(i) {
   }
 }
 
-function choose(i, scroll = true) {
+function selection() {
+  return [Math.min(anchor, chosen), Math.max(anchor, chosen)];
+}
+
+function choose(i, scroll = true, extend = false) {
   if (!article) return;
   const before = chosen;
   chosen = Math.max(0, Math.min(article.paragraphs.length - 1, i));
-  article.paragraphs.forEach((_, p) => by('p' + p).setAttribute('aria-selected', p === chosen));
+  if (!extend) anchor = chosen;
+  const [first, end] = selection();
+  article.paragraphs.forEach((_, p) => by('p' + p).setAttribute('aria-selected', p >= first && p <= end));
   if (before < article.paragraphs.length) draw(before);
   draw(chosen);
   by('article').setAttribute('aria-activedescendant', 'p' + chosen);
@@ -175,12 +190,12 @@ function take(answer) {
 
 // ---- actions
 
-async function label(name, kind = '', sure = true) {
+async function label(name, kind = '', sure = true, [first, end] = selection()) {
   if (!article) return;
-  const at = chosen;
-  take(await ask('label', { article: article.article, paragraph: at, label: name, kind, sure }));
-  say('Paragraph ' + (at + 1) + ': ' + (sure ? (name === 'spam' ? 'dropped' : 'kept') + (kind ? ' as ' + kind : '') : 'unsure'));
-  choose(at + 1);
+  take(await ask('label', { article: article.article, paragraph: first, last: end, label: name, kind, sure }));
+  const which = first === end ? 'Paragraph ' + (first + 1) : 'Paragraphs ' + (first + 1) + ' to ' + (end + 1);
+  say(which + ': ' + (sure ? (name === 'spam' ? 'dropped' : 'kept') + (kind ? ' as ' + kind : '') : 'unsure'));
+  choose(end + 1);
 }
 
 async function labelAll(name) {
@@ -229,11 +244,12 @@ function doubtful() {
 }
 
 const ACTIONS = {
-  ArrowDown: () => move(() => choose(chosen + 1)),
-  ArrowUp: () => move(() => choose(chosen - 1)),
+  ArrowDown: extend => move(() => choose(chosen + 1, true, extend)),
+  ArrowUp: extend => move(() => choose(chosen - 1, true, extend)),
   n: () => move(doubtful),
   k: () => inTurn(() => label('on-topic')),
   d: () => inTurn(() => label('spam')),
+  e: () => inTurn(() => article && label('spam', '', true, [selection()[0], article.paragraphs.length - 1])),
   a: () => inTurn(() => labelAll('on-topic')),
   x: () => inTurn(() => labelAll('spam')),
   u: () => inTurn(() => article && label(shown(article.paragraphs[chosen]), '', false)),
@@ -255,7 +271,7 @@ document.addEventListener('keydown', event => {
   const action = ACTIONS[event.key.length === 1 ? event.key.toLowerCase() : event.key];
   if (action) {
     event.preventDefault();
-    action();
+    action(event.shiftKey);
   }
 });
 
@@ -288,10 +304,11 @@ function state(now) {
   if (figure) {
     // An interval would suggest a measured accuracy, but accepted suggestions agree with the model by construction.
     const range = figure.known && !now.accepted ? ' (' + digits(figure.low) + ' to ' + digits(figure.high) + ')' : '';
-    by('figure').textContent = 'F1 ' + digits(figure.after) + range + (now.accepted ? ' on accepted suggestions: not a test' : ' on held-out articles');
+    by('figure').textContent = 'F1 ' + digits(figure.after) + range + ', story kept ' + percent(figure.keptAfter)
+      + (now.accepted ? ' on accepted suggestions: not a test' : ' on held-out articles');
     by('sentence').textContent = 'Cross-validated on ' + count(figure.articles, 'article')
-      + ', spam F1 is ' + digits(figure.after) + range
-      + '. The original model scores ' + digits(figure.before) + '.'
+      + ', spam F1 is ' + digits(figure.after) + range + ' and ' + percent(figure.keptAfter) + ' of the story paragraphs are kept'
+      + '. The original model scores ' + digits(figure.before) + ' and keeps ' + percent(figure.keptBefore) + '.'
       + (now.accepted ? ' This is not an independent test: ' + now.accepted.toLocaleString('en') + ' of ' + count(now.labels, 'label')
         + ' are suggestions that you accepted. To measure accuracy, label other articles with --blind.' : '');
     if (!curve.length || curve[curve.length - 1].articles !== now.learned) {
@@ -333,6 +350,10 @@ function digits(score) {
   return score.toFixed(2);
 }
 
+function percent(fraction) {
+  return (100 * fraction).toFixed(1) + '%';
+}
+
 function mark(name, attributes, text) {
   const element = document.createElementNS('http://www.w3.org/2000/svg', name);
   Object.entries(attributes).forEach(([key, value]) => element.setAttribute(key, value));
@@ -343,7 +364,7 @@ function mark(name, attributes, text) {
 function plot() {
   const svg = by('curve');
   svg.toggleAttribute('hidden', curve.length < 2);
-  const low = Math.floor(10 * Math.min(...curve.map(point => point.known ? point.low : point.after))) / 10;
+  const low = Math.floor(10 * Math.min(...curve.map(point => Math.min(point.keptAfter, point.known ? point.low : point.after)))) / 10;
   const most = Math.max(...curve.map(point => point.articles));
   const x = point => 30 + 280 * point.articles / most;
   const y = score => 100 - 90 * (score - low) / Math.max(.1, 1 - low);
@@ -354,9 +375,11 @@ function plot() {
     ...curve.filter(point => point.known).map(point =>
       mark('line', { class: 'range', x1: x(point), x2: x(point), y1: y(point.low), y2: y(point.high) })),
     mark('polyline', { class: 'line', points: curve.map(point => x(point) + ',' + y(point.after)).join(' ') }),
+    mark('polyline', { class: 'line kept', points: curve.map(point => x(point) + ',' + y(point.keptAfter)).join(' ') }),
+    mark('text', { x: 30, y: 115 }, 'F1 (solid), story kept (dashed)'),
     ...curve.map(point => mark('circle', { class: 'dot', r: 3, cx: x(point), cy: y(point.after) })),
     mark('text', { x: 310, y: 115, 'text-anchor': 'end' }, count(most, 'labelled article')));
-  svg.setAttribute('aria-label', 'F1 by labelled articles: ' + curve.map(point => point.articles + ': ' + digits(point.after)).join(', '));
+  svg.setAttribute('aria-label', 'F1 and story kept by labelled articles: ' + curve.map(point => point.articles + ': ' + digits(point.after) + ' and ' + percent(point.keptAfter)).join(', '));
 }
 
 function toggle() {
@@ -367,10 +390,10 @@ function toggle() {
   if (open) window.scrollTo(0, 0);
 }
 
-async function tryIt() {
+async function tryIt(anyway = false) {
   by('tried').replaceChildren(make('p', '', 'Training on your labels…'));
   try {
-    const tried = await ask('try');
+    const tried = await ask('try', { anyway });
     state(tried.state);
     const parts = [];
     if (tried.state.figure) {
@@ -382,12 +405,23 @@ async function tryIt() {
       const row = make('tr');
       row.append(make('th', '', 'Spam F1'), make('td', '', digits(tried.state.figure.before)), make('td', '', digits(tried.state.figure.after)));
       const body = make('tbody');
-      body.append(row);
+      const story = make('tr');
+      story.append(make('th', '', 'Story kept'), make('td', '', percent(tried.state.figure.keptBefore)), make('td', '', percent(tried.state.figure.keptAfter)));
+      body.append(row, story);
       table.append(head, body);
       parts.push(table, make('p', '', tried.state.figure.sentence.replace(/^./, first => first.toUpperCase())));
     }
-    if (tried.worse) {
-      parts.push(make('p', '', 'The adapted model scores significantly worse, so it was not saved. Label a few more articles.'));
+    if (tried.topic.startsWith('filter') && !tried.topic.startsWith('filter kept')) parts.push(make('p', '', 'Topic ' + tried.topic + '.'));
+    if (tried.leftOut) parts.push(make('p', '', 'Training left out ' + count(tried.leftOut, 'dropped paragraph') + ' whose wording is that of story text.'));
+    if (!tried.model) {
+      const save = make('button', '', 'Save anyway');
+      save.type = 'button';
+      save.id = 'anyway';
+      save.addEventListener('click', () => {
+        by('try').focus();
+        inTurn(() => tryIt(true));
+      });
+      parts.push(make('p', '', 'The adapted model ' + (tried.storyLoss || 'scores significantly worse') + ', so it was not saved. Check your labels, or label a few more articles.'), save);
     } else {
       if (tried.unknown) parts.push(make('p', '', 'It is not yet clear whether the adapted model is better. Review its changes below before you use it.'));
       const box = make('div', 'command');
@@ -418,7 +452,7 @@ async function tryIt() {
 by('try').addEventListener('click', () => {
   if (by('try').hasAttribute('aria-disabled')) return;
   by('try').setAttribute('aria-disabled', 'true');
-  inTurn(tryIt);
+  inTurn(() => tryIt());
 });
 by('panel-open').addEventListener('click', toggle);
 by('help-open').addEventListener('click', () => by('help').showModal());

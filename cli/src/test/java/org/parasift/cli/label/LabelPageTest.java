@@ -10,7 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Browser;
+import org.parasift.cli.StoryLossTest;
 import org.parasift.text.Article;
 
 /** Tests the labelling page in a real browser. */
@@ -85,7 +87,7 @@ class LabelPageTest {
             }
             browser.await("!document.getElementById('figure').hidden");
             assertThat(browser.value("document.getElementById('figure').textContent"))
-                    .startsWith("F1 ")
+                    .matches("F1 [.0-9]+, story kept [.0-9]+% .*")
                     .endsWith(" on accepted suggestions: not a test");
             assertThat(browser.value("document.getElementById('sentence').textContent"))
                     .contains("not an independent test: 10 of 11 labels are suggestions that you accepted");
@@ -144,6 +146,60 @@ class LabelPageTest {
             browser.press("u");
             assertThat(browser.value("document.getElementById('message').textContent"))
                     .isEmpty();
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aRangeIsLabelledAndUndoneInOneStep() throws IOException, InterruptedException {
+        Path labels = folder.resolve("labels.csv");
+        try (Served served = Served.start(labels, articles().subList(0, 1));
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
+            browser.await("document.querySelectorAll('.paragraph').length === 3");
+            assertThat(browser.value("document.getElementById('loading').hidden"))
+                    .isEqualTo("true");
+            browser.value("document.body.dispatchEvent("
+                    + "new KeyboardEvent('keydown', { key: 'ArrowDown', shiftKey: true, bubbles: true }))");
+            browser.await("document.querySelectorAll('[aria-selected=true]').length === 2");
+            browser.press("k");
+            browser.await("document.querySelectorAll('.given').length === 2");
+            assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,on-topic,,yes", "2,,,");
+
+            browser.value("document.querySelector('#p1').dispatchEvent(new MouseEvent('click', { shiftKey: true }))");
+            browser.press("2");
+            browser.await("document.querySelectorAll('.given').length === 3");
+            assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,spam,blurb,yes", "2,spam,blurb,yes");
+
+            browser.press("z");
+            browser.press("e");
+            browser.await("document.querySelector('#p2 .note').textContent === 'dropped'");
+            assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,spam,,yes", "2,spam,,yes");
+            assertThat(browser.value("document.getElementById('status').textContent"))
+                    .isEqualTo("Paragraphs 2 to 3: dropped");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    /** Most articles label a sentence as spam and a few as story, and the threshold is fixed. */
+    @Test
+    void aModelThatLosesStoryIsSavedOnlyOnRequest() throws IOException, InterruptedException {
+        Path labels = folder.resolve("labels.csv");
+        Files.writeString(labels, StoryLossTest.conflictingLabels());
+        ParagraphClassifier classifier = ParagraphClassifier.of(
+                ParagraphClassifier.builtIn().model().anySubject().withDropThreshold(0.6));
+        try (Served served = Served.start(labels, articles(), false, classifier);
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
+            browser.await("!document.getElementById('try').disabled && document.querySelector('.paragraph')");
+            browser.press("t");
+            browser.value("document.getElementById('try').click()");
+            browser.await("document.getElementById('anyway') !== null");
+            assertThat(browser.value("document.getElementById('tried').textContent"))
+                    .contains("Story kept100.0%85.7%", "drops 4 of 28 story paragraphs instead of 0");
+            assertThat(served.models).isEmpty();
+            browser.value("document.getElementById('anyway').click()");
+            browser.await("document.querySelector('.command') !== null");
+            assertThat(served.models).hasSize(1);
             assertThat(browser.complaints()).isEmpty();
         }
     }

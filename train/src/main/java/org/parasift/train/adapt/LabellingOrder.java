@@ -20,8 +20,8 @@ import org.parasift.train.eval.Evaluation;
 
 /**
  * Orders articles so that a model learns the most from few labels. Articles come first if they contain many uncertain
- * paragraphs that are unlike those already chosen (greedy facility location). Articles that the model was trained on
- * come last, because they add little and cannot be used to evaluate it, followed only by those in unsupported languages, whose labels it
+ * paragraphs that are unlike those already chosen (greedy facility location). Unusually long articles follow, because they
+ * take long to label and are often pages without a story. Articles that the model was trained on come last, because they add little and cannot be used to evaluate it, followed only by those in unsupported languages, whose labels it
  * cannot learn. The order is deterministic.
  */
 public final class LabellingOrder {
@@ -35,6 +35,11 @@ public final class LabellingOrder {
 
     /** The number of articles chosen greedily. The rest follow by their last known gain. */
     private static final int CHOSEN = 60;
+
+    /** An article is unusually long above this number of paragraphs, and this multiple of the median. */
+    private static final int ORDINARY_PARAGRAPHS = 40;
+
+    private static final double ORDINARY_FACTOR = 1.5;
 
     private final List<Article> articles;
     private final List<Doubtful> paragraphs = new ArrayList<>();
@@ -65,11 +70,13 @@ public final class LabellingOrder {
     private void findDoubt(ParagraphClassifier classifier) {
         FeatureExtractor extractor =
                 classifier.model().recipe().compile(classifier.model().knowledge());
+        boolean learnsOtherLanguages = classifier.model().trees().isEmpty();
         Page page = new Page();
         FeatureVector words = new FeatureVector();
         for (int a = 0; a < articles.size(); a++) {
             List<Verdict> verdicts = classifier.classify(articles.get(a)).stream()
-                    .filter(verdict -> !verdict.basis().isUnreadable() && verdict.basis() != Basis.LANGUAGE_NEUTRAL)
+                    .filter(verdict -> !verdict.basis().isUnreadable())
+                    .filter(verdict -> learnsOtherLanguages || verdict.basis() != Basis.LANGUAGE_NEUTRAL)
                     .toList();
             if (verdicts.isEmpty()) {
                 unsupported.add(a);
@@ -133,10 +140,13 @@ public final class LabellingOrder {
         }
         labelled.forEach(article -> learn(own.get(article), known));
         List<Integer> open = new ArrayList<>();
+        List<Integer> oversized = new ArrayList<>();
         List<Integer> last = new ArrayList<>();
+        double longest = longestOrdinary();
         for (int a = 0; a < articles.size(); a++) {
             if (!labelled.contains(a) && !unsupported.contains(a)) {
-                (trainedOn.contains(articles.get(a).id()) ? last : open).add(a);
+                List<Integer> byLength = articles.get(a).paragraphs().size() > longest ? oversized : open;
+                (trainedOn.contains(articles.get(a).id()) ? last : byLength).add(a);
             }
         }
         List<Integer> order = new ArrayList<>();
@@ -158,12 +168,21 @@ public final class LabellingOrder {
             open.remove((Integer) best);
         }
         last.forEach(a -> gain[a] = gain(own.get(a), known));
-        for (List<Integer> rest : List.of(open, last)) {
+        oversized.forEach(a -> gain[a] = gain(own.get(a), known));
+        for (List<Integer> rest : List.of(open, oversized, last)) {
             rest.sort(Comparator.comparingDouble(a -> -gain[a]));
             order.addAll(rest);
         }
         unsupported.stream().filter(a -> !labelled.contains(a)).forEach(order::add);
         return order;
+    }
+
+    private double longestOrdinary() {
+        int[] lengths = articles.stream()
+                .mapToInt(article -> article.paragraphs().size())
+                .sorted()
+                .toArray();
+        return Math.max(ORDINARY_PARAGRAPHS, lengths.length == 0 ? 0 : ORDINARY_FACTOR * lengths[lengths.length / 2]);
     }
 
     private double gain(List<Integer> own, float[] known) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -53,14 +54,26 @@ class LabellingOrderTest {
     }
 
     @Test
+    void anOversizedPageComesAfterOrdinaryArticles() {
+        Article page = Article.of(
+                "page",
+                IntStream.range(0, 200).mapToObj(i -> "The mug of week " + i).toList());
+        assertThat(order(List.of(page, SURE, MUG), Set.of())).containsExactly("mug", "sure", "page");
+    }
+
+    @Test
     void unsupportedLanguagesComeLast() {
         Article russian = Article.of(
                 "russian",
                 List.of(
                         "Министры двух стран заявили в понедельник, что переговоры о границе завершились.",
                         "Читайте также"));
-        assertThat(order(List.of(russian, SURE, MUG), Set.of())).containsExactly("mug", "sure", "russian");
-        assertThat(order(List.of(russian, SURE, MUG), Set.of(0))).containsExactly("mug", "sure");
+        List<Article> articles = List.of(russian, SURE, MUG);
+        ParagraphClassifier english =
+                ParagraphClassifier.of(ParagraphClassifier.builtIn().model().keepOtherLanguages());
+        assertThat(LabellingOrder.of(english, articles, Set.of())).containsExactly(2, 1, 0);
+        assertThat(LabellingOrder.of(english, articles, Set.of(0))).containsExactly(2, 1);
+        assertThat(order(List.of(russian, SURE), Set.of())).containsExactly("russian", "sure");
     }
 
     @Test

@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
                 + " immediately. Run the same command again to resume.",
         footer = """
 
-                The most informative articles come first, and those in unsupported languages or that trained the model come last. \
+                The most informative articles come first, then unusually long ones, and last those that trained the model. \
                 The adapt, train and evaluate commands read the label file. \
                 The page is reachable only from this machine. Press Ctrl-C to stop.
 
