@@ -68,7 +68,7 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
         Table table = new Table(
                         "Spam F1 by number of training articles",
                         "Mean and range of " + splits + " random splits into halves by site, scored by keep and drop"
-                                + " decisions. The worst change is the lowest difference from the built-in model in any split.",
+                                + " decisions with the topic filter off. The worst change is the lowest difference from the built-in model in any split.",
                         "Training | Model | Spam F1 | Worst change | On-topic recall",
                         rows)
                 .withChart("Spam F1, higher is better", "Spam F1", "Model", "Training");
@@ -105,7 +105,8 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
     }
 
     private static Decisions decisions(Model model, List<Example> rows) {
-        List<Prediction> predictions = Evaluation.predictions(ParagraphClassifier.of(model), model.labels(), rows);
+        List<Prediction> predictions =
+                Evaluation.predictions(ParagraphClassifier.of(model.anySubject()), model.labels(), rows);
         return Decisions.of(model.labels(), predictions, model.policy()).orElseThrow();
     }
 
