@@ -38,6 +38,8 @@ final class TemplateRule {
     /** A pattern of names or a prefix is not dropped if it matches any observed line below this score, such as a lead. */
     private static final double MIN_PATTERN_SCORE = 0.1;
 
+    private static final double CLEARLY_SPAM = 0.8;
+
     /** Probabilities are rounded so that a template file is short and gives the same result when it is read. */
     private static final double DECIMALS = 1000;
 
@@ -53,14 +55,14 @@ final class TemplateRule {
                 counts.site().name(),
                 line.line(),
                 counts.match(),
-                !isProtected && rounded > 0.5 ? Action.DROP : Action.AUTO,
+                isProtected ? protection(line, thresholds) : rounded > 0.5 ? Action.DROP : Action.AUTO,
                 counts.articles(),
                 counts.site().articles(),
                 rounded,
                 0);
     }
 
-    /** Tests for the kinds of story text that recur. The model decides each of their occurrences. */
+    /** Tests for the kinds of story text that recur. No template drops them. */
     private static boolean isProtected(Candidate line) {
         if (line.place() == Place.PROMPT
                 || line.place() == Place.TABLE
@@ -71,6 +73,13 @@ final class TemplateRule {
             return line.lowestScore() < MIN_PATTERN_SCORE;
         }
         return line.isHeadline() || (line.figuresVary() && line.place() != Place.DETACHED);
+    }
+
+    /** If the typical score of a line in a series is just below the drop threshold, some articles would lose it by chance. */
+    private static Action protection(Candidate line, Optional<TemplateThresholds> thresholds) {
+        boolean isAtRisk =
+                thresholds.filter(own -> line.score() >= own.inside()).isPresent();
+        return line.place() == Place.PROMPT && isAtRisk && line.score() < CLEARLY_SPAM ? Action.KEEP : Action.AUTO;
     }
 
     private static double threshold(Candidate line, Optional<TemplateThresholds> thresholds) {

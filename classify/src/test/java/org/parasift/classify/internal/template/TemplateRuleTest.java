@@ -1,0 +1,46 @@
+package org.parasift.classify.internal.template;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.Template;
+import org.parasift.classify.internal.template.Observation.Place;
+
+class TemplateRuleTest {
+    private static final Map<String, String> MANIFEST = Map.of(TemplateThresholds.KEY, "0.001 0.02 0.4");
+
+    private static Template.Action decide(Place place, double score, Map<String, String> manifest) {
+        LineCounts.Site site = new LineCounts.Site("a.example", 40, 40 * ArticleLines.UNIT);
+        Candidate line =
+                new Candidate(new LineCounts(site, 1, Template.Match.WORDS, 5, 5 * ArticleLines.UNIT, 1, 20, 1, 2));
+        line.observe(new Observation(1, 1, "Who are you?", score, 0, place, false));
+        return TemplateRule.decide(line, TemplateThresholds.of(manifest)).action();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DETACHED, 0.01, AUTO, AUTO",
+        "DETACHED, 0.05, DROP, AUTO",
+        "INSIDE,   0.45, DROP, AUTO",
+        "CLOSING,  0.3,  AUTO, DROP",
+        "PROMPT,   0.1,  AUTO, AUTO",
+        "PROMPT,   0.7,  KEEP, AUTO",
+        "PROMPT,   0.95, AUTO, AUTO"
+    })
+    void aModelsOwnThresholdsReplaceTheEarlierOnes(
+            Place place, double score, Template.Action stored, Template.Action earlier) {
+        assertThat(decide(place, score, MANIFEST)).isEqualTo(stored);
+        assertThat(decide(place, score, Map.of())).isEqualTo(earlier);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0.1 0.2", "0.1 0.2 2", "0.1 NaN 0.5", "a b c"})
+    void aMalformedEntryIsRefused(String entry) {
+        assertThatThrownBy(() -> TemplateThresholds.of(Map.of(TemplateThresholds.KEY, entry)))
+                .isInstanceOf(IllegalArgumentException.class);
+    }
+}
