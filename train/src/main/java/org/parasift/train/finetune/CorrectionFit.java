@@ -148,7 +148,8 @@ final class CorrectionFit {
 
     /** Returns the lowest drop threshold that may be selected. It moves towards 0.5 as there is more story to check it on. */
     static double lowestThreshold(DecisionPolicy base, int newArticles) {
-        double exact = base.drop() - Math.sqrt(release(newArticles)) * Math.max(0, base.drop() - 0.5);
+        double release = release(newArticles);
+        double exact = base.drop() - release * release * Math.max(0, base.drop() - 0.5);
         return Math.min(base.drop(), Math.ceil(exact * 10_000) / 10_000);
     }
 
