@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** Measures what each part of the built-in model costs and contributes. */
 @Command(
         name = "costs",
-        header = "Measures the time and the accuracy that each part of the built-in model adds.",
+        header = "Measures the time and the accuracy that each part of a tree model adds.",
         description = "Retrains the paragraph model without each part. Writes costs.md, costs.html and costs.json.",
         footer = "  parasift bench costs --data DIR --models cost-models/")
 final class CostsCommand extends ScoreCommand {

@@ -14,10 +14,10 @@ import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the accuracy of the built-in paragraph model. */
+/** Measures the accuracy of a tree model, by cross-validation. */
 @Command(
         name = "quality",
-        header = "Measures the accuracy of the built-in paragraph model.",
+        header = "Measures the accuracy of a tree model, by cross-validation.",
         description = "Cross-validates the model by site, and scores it on spliced articles, the seeds and pages"
                 + " from other collections. Writes quality.md, quality.html and quality.json.",
         footer = {

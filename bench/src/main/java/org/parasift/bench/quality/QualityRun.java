@@ -114,7 +114,7 @@ public record QualityRun(
         }
         tables.add(DetailTables.worst(results));
         SpamScores older = SpamScores.of(main.values().iterator().next(), seed);
-        return new ScoreReport("quality", "Accuracy of the built-in model", tables, all.hashes(), describe(all, sets))
+        return new ScoreReport("quality", "Accuracy of the tree model", tables, all.hashes(), describe(all, sets))
                 .withFinding(
                         "On older articles from held-out sites, spam F1 is %.3f and on-topic recall is %.1f%%.",
                         older.f1().value(), 100 * older.kept().value());
