@@ -190,7 +190,7 @@ class LabelPageTest {
                 ParagraphClassifier.builtIn().model().anySubject().withDropThreshold(0.6));
         try (Served served = Served.start(labels, articles(), false, classifier);
                 Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
-            browser.await("!document.getElementById('try').disabled && document.querySelector('.paragraph')");
+            browser.await("document.querySelector('.paragraph') !== null && !document.getElementById('try').disabled");
             browser.press("t");
             browser.value("document.getElementById('try').click()");
             browser.await("document.getElementById('anyway') !== null");

@@ -146,11 +146,9 @@ final class CorrectionFit {
         return Math.max(0, Math.min(1, (double) (newArticles - FEW_ARTICLES) / (MANY_ARTICLES - FEW_ARTICLES)));
     }
 
-    /** Returns the lowest drop threshold that may be selected. It moves towards 0.5 as there is more story to check it on. */
+    /** Returns the lowest drop threshold that may be selected. Only many articles have enough story to check a lower one on. */
     static double lowestThreshold(DecisionPolicy base, int newArticles) {
-        double release = release(newArticles);
-        double exact = base.drop() - release * release * Math.max(0, base.drop() - 0.5);
-        return Math.min(base.drop(), Math.ceil(exact * 10_000) / 10_000);
+        return newArticles < MANY_ARTICLES ? base.drop() : Math.min(base.drop(), 0.5);
     }
 
     private static void addPrior(LogisticRegression regression, int rounds) {
