@@ -219,9 +219,8 @@ class ParasiftIT {
     @Test
     void theBuffersOfAFailedAnalysisLeaveRoomToPassTheRecordOn() throws Exception {
         StringBuilder text = new StringBuilder();
-        for (int i = 0; i < 33_000; i++) {
-            text.append("The ministers met for round ").append(i);
-            text.append(" of the border talks, and both governments said that the sanctions would remain.\\n");
+        for (int i = 0; i < 180_000; i++) {
+            text.append("Round ").append(i).append(" ended.\\n");
         }
         String small = "{\"text\":\"The talks went on.\"}\n";
         Files.writeString(here.resolve("long.jsonl"), small + "{\"id\":\"b\",\"text\":\"" + text + "\"}\n" + small);
