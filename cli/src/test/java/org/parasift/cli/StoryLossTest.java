@@ -47,9 +47,12 @@ public class StoryLossTest {
 
     @Test
     void trainWarns() {
-        Run run = Run.in(root, "", "train", labels, "--any-topic", "--drop-threshold=0.6", "-o", model);
+        Path report = root.resolve("report.html");
+        Run run = Run.in(
+                root, "", "train", labels, "--any-topic", "--drop-threshold=0.6", "-o", model, "--report", report);
         assertThat(run.succeeded().out())
                 .contains("warning   THIS MODEL LOSES STORY TEXT: it drops 4 of 28 story paragraphs instead of 0");
+        assertThat(report).content().containsPattern("to the largest: [.0-9]+%, ");
     }
 
     @Test

@@ -67,8 +67,12 @@ record ChartSections(ReportData report) {
         return List.of(name, count, right, found);
     }
 
-    static View learning(LearningCurve curve) {
+    static View learning(LearningCurve curve, List<Double> storyKept) {
         return View.of("chart", curve.points().size() < 2 ? "" : Charts.learning(curve))
+                .and(
+                        "storyKept",
+                        String.join(
+                                ", ", storyKept.stream().map(Figures::percent).toList()))
                 .and("measure", curve.measure())
                 .and("folds", Figures.count(curve.folds(), "fold"))
                 .and("conclusion", curve.conclusion());

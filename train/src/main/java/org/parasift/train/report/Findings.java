@@ -16,7 +16,9 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Prediction;
 
 /**
@@ -38,6 +40,8 @@ public final class Findings {
 
     /** The rows sampled per fold to estimate feature importance for trees. */
     private static final int SAMPLE = 400;
+
+    private final List<Double> storyKeptBySize = new ArrayList<>();
 
     private final Map<Example, Prediction> predictions = new LinkedHashMap<>();
     private final Map<Example, Explanation> reasons = new LinkedHashMap<>();
@@ -113,6 +117,7 @@ public final class Findings {
     /** Returns a copy whose predicted labels follow the thresholds of a policy. */
     Findings decided(List<String> labels, DecisionPolicy policy) {
         Findings decided = new Findings();
+        decided.storyKeptBySize.addAll(storyKeptBySize);
         predictions.forEach((row, prediction) -> decided.predictions.put(row, prediction.decided(labels, policy)));
         decided.reasons.putAll(reasons);
         decided.influences.putAll(influences);
@@ -170,5 +175,15 @@ public final class Findings {
             }
         }
         return chosen;
+    }
+
+    /** Computes a {@link LearningCurve}, and records the on-topic recall of its points for the report. */
+    public LearningCurve learningCurve(Corpus corpus, Split split, LearningCurve.Learner learner, long seed) {
+        storyKeptBySize.clear();
+        return LearningCurve.of(corpus, split, learner, seed, storyKeptBySize::add);
+    }
+
+    List<Double> storyKeptBySize() {
+        return List.copyOf(storyKeptBySize);
     }
 }

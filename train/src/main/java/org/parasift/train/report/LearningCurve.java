@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.DoubleConsumer;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
@@ -62,6 +63,11 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
 
     /** Trains on parts of the training rows of the first folds, sampled by article. */
     public static LearningCurve of(Corpus corpus, Split split, Learner learner, long seed) {
+        return of(corpus, split, learner, seed, kept -> {});
+    }
+
+    /** Does the same. If the labels are spam and one other, {@code storyKept} gets the on-topic recall of each point. */
+    static LearningCurve of(Corpus corpus, Split split, Learner learner, long seed, DoubleConsumer storyKept) {
         List<String> labels = corpus.labels();
         int folds = Math.min(FOLDS, split.folds());
         boolean spam = labels.size() == 2 && labels.contains("spam");
@@ -78,7 +84,11 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
                 all = CrossValidator.DEFAULT.predictions(
                         folds,
                         fold -> CrossValidator.Fold.decided(learner.fit(train.get(fold)), labels, split.test(fold)));
-                points.add(point(Scores.of(labels, all, 1), spam, train));
+                Scores scores = Scores.of(labels, all, 1);
+                points.add(point(scores, spam, train));
+                if (spam) {
+                    storyKept.accept(scores.kept());
+                }
             }
         }
         Optional<PairedComparison> doubling = half.isEmpty() || all.isEmpty()

@@ -103,7 +103,7 @@ public record Report(
                 .and("curves", charts.curves())
                 .and("kinds", charts.kinds())
                 .and("sites", charts.sites())
-                .and("learning", learning.map(ChartSections::learning))
+                .and("learning", learning.map(curve -> ChartSections.learning(curve, findings.storyKeptBySize())))
                 .and("features", new FeatureSection(this).view())
                 .and("duplicates", new DuplicateSection(this).view())
                 .and("errors", new ArticleSection(this).errors())

@@ -37,7 +37,7 @@ record FinishedRun(
     }
 
     /** Computes the learning curve, unless the base model was trained on all articles. */
-    Optional<LearningCurve> learningCurve(Console console, TrainRun.Settings settings) {
+    Optional<LearningCurve> learningCurve(Console console, TrainRun.Settings settings, Findings findings) {
         if (result.evaluation().onTrainingData()) {
             return Optional.empty();
         }
@@ -48,7 +48,7 @@ record FinishedRun(
         Split split = known.isEmpty()
                 ? result.split()
                 : settings.bySite() ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
-        return Optional.of(LearningCurve.of(unseen, split, learner, seed));
+        return Optional.of(findings.learningCurve(unseen, split, learner, seed));
     }
 
     /** Renders the HTML report. */

@@ -317,7 +317,8 @@ public final class TrainCommand extends BaseCommand {
         String next = toFile ? TrainingText.nextCommand(run.result(), reading) : "";
         run.print(console, next, !toFile || report.instead());
         if (report.isWanted()) {
-            Optional<LearningCurve> curve = noLearningCurve ? Optional.empty() : run.learningCurve(console, settings);
+            Optional<LearningCurve> curve =
+                    noLearningCurve ? Optional.empty() : run.learningCurve(console, settings, findings);
             report.write(console, run.report(findings, curve, ReportOption.command(spec)));
         }
         return run.result().model();
