@@ -126,7 +126,7 @@ public final class FineTuneRun {
         List<String> warnings = warnings();
         baseline.storyLoss(
                         forScratch.isPresent() ? heldOut.ofScratch() : heldOut.ofTuned(),
-                        chosen.model().judgesSubject())
+                        TopicSetting.keepsFilter(chosen.model()))
                 .ifPresent(loss -> warnings.add("THIS MODEL LOSES STORY TEXT: it " + loss.describe()
                         + ". Check the labels, or raise --drop-threshold."));
         TrainRun.Result result = TrainRun.write(
@@ -162,7 +162,7 @@ public final class FineTuneRun {
             return Math.max(f1(unchanged), f1(anyTopic));
         }
 
-        /** Returns a candidate's clear loss against the base model, whose filter is on only if the candidate has one. */
+        /** Returns a candidate's clear loss against the base model, whose filter is on only if the candidate keeps it. */
         Optional<StoryLoss> storyLoss(Optional<Decisions> candidate, boolean hasFilter) {
             return (hasFilter ? unchanged : anyTopic)
                     .flatMap(before -> candidate.map(after -> StoryLoss.of(before, after)))
@@ -295,7 +295,7 @@ public final class FineTuneRun {
         candidates.add(new Candidate(
                 ModelSelection.FROM_SCRATCH, !fineTuned, heldOut.ofScratch(), bySite.flatMap(Scored::ofScratch)));
         Map<String, Optional<Decisions>> ofBase = new LinkedHashMap<>(Map.of(base.name(), baseline.unchanged()));
-        if (base.model().judgesSubject() && !(fineTuned && tuned.judgesSubject())) {
+        if (base.model().judgesSubject() && !(fineTuned && TopicSetting.keepsFilter(tuned))) {
             ofBase.put(base.name() + " --any-topic", baseline.anyTopic());
         }
         ofBase.forEach(

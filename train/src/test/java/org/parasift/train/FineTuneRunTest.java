@@ -223,6 +223,17 @@ class FineTuneRunTest {
     }
 
     @Test
+    void theBaseIsAlsoComparedWithoutAFilterThatWasReplaced() throws IOException {
+        Stream<Example> rows = Stream.concat(labelled(SPORT, 0, 8, true), labelled(FOOD, 0, 8, false));
+        FineTuneRun.Result result = run(base(), corpus(rows));
+        assertThat(result.training().model().manifest().get(FineTuner.TOPIC)).startsWith("filter learned");
+        assertThat(result.selection().candidates()).last().satisfies(baseline -> {
+            assertThat(baseline.name()).isEqualTo("base --any-topic");
+            assertThat(baseline.heldOut().orElseThrow().kept()).isEqualTo(1);
+        });
+    }
+
+    @Test
     void offTopicArticlesTrainANewFilter() {
         Stream<Example> off = Stream.concat(labelled(POLITICS, 0, 6, false), labelled(FOOD, 0, 6, false));
         Model model = new FineTuner(base(), 1).fit(corpus(Stream.concat(labelled(SPORT, 0, 8, true), off)));

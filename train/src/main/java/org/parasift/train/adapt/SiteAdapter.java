@@ -97,7 +97,7 @@ public final class SiteAdapter {
 
     /**
      * Cross-validates the adaptation. Articles that trained the original model are used for training in every fold and are
-     * never scored. Where adaptation turns the topic filter off, it is off for the original model too.
+     * never scored. Where adaptation disables or replaces the topic filter, the original model has none.
      *
      * @param labelled articles with the model's labels
      * @return empty if fewer than {@value #MIN_HELD_OUT} articles can be held out, counting near-duplicates as one

@@ -53,8 +53,10 @@ public final class TopicPass implements Pass {
     private final BitSet story = new BitSet();
     private final IntPredicate isStory = story::get;
 
-    /** Creates the pass. If {@code forNetwork}, a story that starts off-topic but ends clearly on-topic gets even odds, and
-     * fine-tuning does not change which units are read. */
+    /**
+     * Creates the pass. If {@code forNetwork}, a story that starts off-topic but ends clearly on-topic gets even odds, and
+     * fine-tuning does not change which units are read.
+     */
     public TopicPass(
             TextModelScorer textScorer,
             TopicClassifier classifier,

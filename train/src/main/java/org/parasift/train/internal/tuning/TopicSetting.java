@@ -12,9 +12,14 @@ public final class TopicSetting {
 
     private TopicSetting() {}
 
-    /** Returns a model without its topic filter if that of another is off. */
-    public static Model like(Model other, Model model) {
-        return other.judgesSubject() ? model : model.anySubject();
+    /** Returns whether a model still has the topic filter of the one that it was fine-tuned from. */
+    public static boolean keepsFilter(Model tuned) {
+        return tuned.judgesSubject() && !tuned.manifest().getOrDefault(KEY, "").startsWith(LEARNED);
+    }
+
+    /** Returns a starting model for comparison. Its filter is off if the labels have rejected it. */
+    public static Model like(Model tuned, Model base) {
+        return keepsFilter(tuned) ? base : base.anySubject();
     }
 
     /** Gives the model of a fold the topic setting of the one that was fine-tuned on all folds. */
@@ -23,7 +28,6 @@ public final class TopicSetting {
             return fold.anySubject();
         }
         // A learned filter has seen the fold's test articles. Trees of early releases have no separate topic model.
-        boolean isLearned = all.manifest().getOrDefault(KEY, "").startsWith(LEARNED);
-        return isLearned ? fold : all.topicModel().map(fold::withTopicModel).orElse(fold);
+        return keepsFilter(all) ? all.topicModel().map(fold::withTopicModel).orElse(fold) : fold;
     }
 }
