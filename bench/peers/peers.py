@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any
 
 import parasift
+from line_classifier import CANDIDATES, STORY_RECALL, Classifier, Line, train
 from scores import estimate, gram_scores, ratio
 from systems import Record, System, for_articles, for_pages
 
@@ -33,6 +34,7 @@ def main() -> None:
     for name in "pages", "articles", "labels", "out":
         parser.add_argument(name, type=Path)
     parser.add_argument("--held-out", type=Path)
+    parser.add_argument("--training", type=Path, help="labelled lines for fastText, which is skipped without them")
     parser.add_argument("--quick", action="store_true")
     args = parser.parse_args()
     if not hasattr(os, "sched_setaffinity"):
@@ -40,10 +42,11 @@ def main() -> None:
     for thread in os.listdir("/proc/self/task"):  # child processes inherit the affinity
         os.sched_setaffinity(int(thread), {max(os.sched_getaffinity(0))})
 
+    fasttext = train_fasttext(args.training, args.quick) if args.training else None
     limit, seconds = (20, 0) if args.quick else (None, 5)
     pages, articles = read_jsonl(args.pages)[:limit], read_articles(args.articles, args.labels)[:limit]
     with parasift.Cleaner(any_topic=True) as cleaner:
-        cleaned, text_speed = measure(for_articles(cleaner), articles, "text", seconds)
+        cleaned, text_speed = measure(for_articles(cleaner, fasttext), articles, "text", seconds)
         labels = score_articles(cleaner, articles, cleaned)
     with parasift.Cleaner(any_topic=True) as cleaner:
         extracted, page_speed = measure(for_pages(cleaner), pages, "html", seconds)
@@ -52,19 +55,25 @@ def main() -> None:
         extracted[OURS] = [held_out[page["id"]] for page in pages]
     grams = score_pages(pages, extracted, bool(args.held_out))
 
-    files = filter(None, [args.pages, args.articles, args.labels, args.held_out])
-    peers = ", ".join(f"{name} {version(name)}" for name in ("trafilatura", "Resiliparse", "jusText", "datatrove"))
+    files = filter(None, [args.pages, args.articles, args.labels, args.held_out, args.training])
+    packages = ["trafilatura", "Resiliparse", "jusText", "datatrove", *(["fastText"] if fasttext else [])]
+    peers = ", ".join(f"{name} {version(name)}" for name in packages)
     inputs = f"{len(articles)} articles from {count_sites(articles)} sites"
     inputs += f", {len(pages)} pages from {count_sites(pages)} sites"
     report = {
         "run": {"Input": f"{inputs}; {peers}, Python {sys.version.split()[0]}"},
         "sha256": {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files},
-        "tables": tables(labels, grams, text_speed + page_speed, bool(args.held_out)),
+        "tables": tables(labels, grams, text_speed + page_speed, bool(args.held_out), fasttext),
         "name": "peers",
         "title": "Comparison with other cleaning tools",
         "finding": finding(labels, grams, text_speed, page_speed),
     }
     args.out.write_text(json.dumps(report, indent=1) + "\n")
+
+
+def train_fasttext(file: Path, quick: bool) -> Classifier:
+    lines = [Line(row["site"], row["text"], row["spam"], row["heldOut"], row["drawn"]) for row in read_jsonl(file)]
+    return train([line for line in lines if line.drawn], CANDIDATES[:1]) if quick else train(lines)
 
 
 def read_jsonl(file: Path) -> list[Record]:
@@ -135,7 +144,7 @@ def score_articles(cleaner: parasift.Cleaner, articles: list[Record], outputs: d
                 assert len(dropped) == len(lines), article["id"]
             else:
                 kept = {line.strip() for line in text.split("\n")} - {""}
-                dropped = [_CITATION.sub("", line).strip() not in kept for line in lines]
+                dropped = [kept.isdisjoint((line, _CITATION.sub("", line).strip())) for line in lines]
             found += [(article["site"], spam, dropped[number]) for number, spam in article["spam"].items()]
         hits = sum(spam and drop for _, spam, drop in found)
         rows.append(
@@ -187,7 +196,9 @@ def score_pages(pages: list[Record], outputs: dict[str, list[str]], held_out: bo
     ]
 
 
-def tables(labels: list[Record], grams: list[Record], speeds: list[Record], held_out: bool) -> list[Record]:
+def tables(
+    labels: list[Record], grams: list[Record], speeds: list[Record], held_out: bool, fasttext: Classifier | None
+) -> list[Record]:
     text = (
         "Paragraphs of English news articles, model-labelled; unsure labels are excluded. The default labels are a test"
         " set of sites that were not used for training or tuning. Parasift runs with `--any-topic`. C4 is datatrove's"
@@ -211,6 +222,16 @@ def tables(labels: list[Record], grams: list[Record], speeds: list[Record], held
         " are the median of the later half of the passes, in MB of input. The first pass includes starting Java and"
         " loading models."
     )
+    if fasttext:
+        text += (
+            f" fastText classifies each line on its own. It is trained on {fasttext.line_count:,} of the real labelled"
+            " English lines that train Parasift, without the test set's sites and near-duplicates. Parasift also trains"
+            " on web pages, other languages and synthetic text. fastText uses word bigrams, with punctuation split off"
+            f" and digits replaced. Its other settings ({fasttext.model.settings}) and its thresholds are selected on"
+            " random articles of the held-out training sites that select Parasift's threshold. Its first row aims to"
+            f" keep {STORY_RECALL:.1%} of the story lines, as Parasift does, and its second maximizes spam F1."
+        )
+        speed += " fastText's times include preprocessing in Python, but not training or loading its model."
     return [
         table("Boilerplate in text", text, labels, "Spam F1", None),
         table("Web pages", html, grams, "F1", "Pages"),

@@ -12,6 +12,7 @@ from datatrove.pipeline.filters.base_filter import BaseFilter
 from resiliparse.extract.html2text import extract_plain_text
 
 import parasift
+from line_classifier import Classifier, Model
 
 Record = dict[str, Any]
 System = Callable[[Sequence[Record]], list[str]]
@@ -35,13 +36,16 @@ def for_pages(cleaner: parasift.Cleaner) -> dict[str, System]:
     }
 
 
-def for_articles(cleaner: parasift.Cleaner) -> dict[str, System]:
+def for_articles(cleaner: parasift.Cleaner, fasttext: Classifier | None) -> dict[str, System]:
     def clean(articles: Sequence[Record]) -> list[str]:
         results = cleaner.clean_many((a["text"] for a in articles), titles=(a["title"] for a in articles))
         return [result.text for result in results]
 
-    return {
-        "Parasift": clean,
+    systems: dict[str, System] = {"Parasift": clean}
+    if fasttext:
+        systems["fastText"] = _fasttext(fasttext.model, fasttext.recall_threshold)
+        systems["fastText, best-F1 threshold"] = _fasttext(fasttext.model, fasttext.f1_threshold)
+    return systems | {
         "C4, line rules only": _filters(
             C4QualityFilter(min_num_sentences=-1, filter_lorem_ipsum=False, filter_curly_bracket=False)
         ),
@@ -63,6 +67,10 @@ def _justext(html: str, language: str) -> str:
 @functools.cache
 def _stop_words(language: str) -> frozenset[str]:
     return frozenset(justext.get_stoplist(_STOP_LISTS[language]) if language in _STOP_LISTS else ())
+
+
+def _fasttext(model: Model, threshold: float) -> System:
+    return lambda articles: [model.clean(article["text"], threshold) for article in articles]
 
 
 def _filters(*steps: BaseFilter) -> System:

@@ -6,6 +6,7 @@ import pytest
 
 import peers
 from scores import estimate, gram_scores
+from systems import for_articles
 
 STORY = [
     "Russia and Ukraine exchanged 200 prisoners of war on Friday after talks in Istanbul, both governments said.",
@@ -34,17 +35,24 @@ def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
         "pages": json.dumps(page),
         "articles": json.dumps(article),
         "labels": "\n".join(["article,paragraph,label,sure,site", *(f"a,{n},{x},s" for n, x in enumerate(labels))]),
+        "training": "\n".join(
+            json.dumps({"site": "t", "text": text, "spam": text not in STORY, "heldOut": n % 2 == 0, "drawn": True})
+            for n in range(100)
+            for text in [*STORY, "Subscribe to our newsletter"]
+        ),
         "held-out": json.dumps({"id": "p", "text": ""}),
     }
     for name, text in files.items():
         (tmp_path / name).write_text(text)
 
-    arguments = ["pages", "articles", "labels", "report", "--held-out=held-out", "--quick"]
+    arguments = ["pages", "articles", "labels", "report", "--held-out=held-out", "--training=training", "--quick"]
     subprocess.run([sys.executable, peers.__file__, *arguments], cwd=tmp_path, check=True)
 
     text, pages, speed = (table["rows"] for table in json.loads((tmp_path / "report").read_text())["tables"])
     assert [(row["System"], row["Spam F1"]["value"], row["Articles emptied"]) for row in text] == [
         ("Parasift", 1, 0),
+        ("fastText", 1, 0),  # it keeps the citation that C4 deletes
+        ("fastText, best-F1 threshold", 1, 0),
         ("C4, line rules only", 1, 0),
         ("C4", 0.4, 1),  # it requires five sentences
         ("FineWeb", 0.4, 1),
@@ -56,4 +64,8 @@ def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
     ]
     by_source = [row["System"] for row in pages if row["Pages"] == "From x/y (1)"]
     assert by_source == ["Parasift", "trafilatura", "Resiliparse", "jusText"]
-    assert [row["Passes"] for row in speed] == [1] * 8
+    assert [row["Passes"] for row in speed] == [1] * 10
+
+
+def test_fasttext_is_skipped_without_training_lines():
+    assert list(for_articles(None, None)) == ["Parasift", "C4, line rules only", "C4", "FineWeb"]

@@ -2,13 +2,17 @@ package org.parasift.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.internal.peers.TrainingLines;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.report.ScoreReport;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,9 +20,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "peers",
         description =
-                "Compares accuracy and speed on one core with trafilatura, Resiliparse, jusText and datatrove's C4 and"
-                        + " FineWeb filters, which it installs with pip. Requires Linux and Python. Prints and writes peers.md and"
-                        + " peers.json.",
+                "Compares accuracy and speed on one core with trafilatura, Resiliparse, jusText, datatrove's C4 and"
+                        + " FineWeb filters and fastText, which it installs with pip. fastText is trained on the built-in"
+                        + " model's labels, or skipped if DIR lacks their texts. Requires Linux, Python and a C++"
+                        + " compiler. Prints and writes peers.md and peers.json.",
         footer = {
             "  parasift bench html --data DIR --texts held-out.jsonl",
             "  parasift bench peers --data DIR --held-out held-out.jsonl"
@@ -50,12 +55,17 @@ final class PeersCommand extends ScoreCommand {
         }
         RunInfo info = RunInfo.here("peers", Reports.root(), "", "", "");
         Path json = Files.createTempFile("peers", ".json");
+        Path folder = Files.createTempDirectory("peers");
+        Path training = folder.resolve("training-lines.jsonl"); // the report lists its name and hash
         try {
             Path script = Reports.root().resolve("bench/peers/run");
             List<String> command = new ArrayList<>();
             List.of(script, data.resolve(PAGES), data.resolve(ARTICLES), labels, json)
                     .forEach(file -> command.add(file.toAbsolutePath().toString()));
             command.addAll(heldOut == null ? List.of() : List.of("--held-out=" + heldOut));
+            if (writeTrainingLines(data, training)) {
+                command.add("--training=" + training);
+            }
             command.addAll(quick ? List.of("--quick") : List.of());
             int code = new ProcessBuilder(command).inheritIO().start().waitFor();
             if (code != 0) {
@@ -65,6 +75,23 @@ final class PeersCommand extends ScoreCommand {
             return ScoreReport.read(json);
         } finally {
             Files.delete(json);
+            Files.deleteIfExists(training);
+            Files.delete(folder);
         }
+    }
+
+    /** Writes the lines that train fastText, or reports why the data folder does not have them and returns false. */
+    private boolean writeTrainingLines(Path data, Path file) throws IOException {
+        say("reading the training lines for fastText");
+        try {
+            TrainingLines.read(data, LabelFiles.in(Reports.root().resolve("labels")), labels)
+                    .write(file);
+            return true;
+        } catch (NoSuchFileException e) {
+            say("skipped fastText: the training file " + e.getFile() + " is missing");
+        } catch (InputException e) {
+            say("skipped fastText: " + e.getMessage());
+        }
+        return false;
     }
 }
