@@ -36,7 +36,7 @@ public final class NetworkRows {
     public NetworkRows(Model parts, SubwordVectors vectors) {
         this.parts = parts;
         this.english = parts.languageIdModel().orElseThrow().detector().englishCheck();
-        this.reader = new UnitReader(parts.segmentModel().orElseThrow().segmenter(), english);
+        this.reader = new UnitReader(parts.segmentModel().orElseThrow().segmenter(), english, false);
         this.inputs = new NetworkInputs(vectors);
     }
 

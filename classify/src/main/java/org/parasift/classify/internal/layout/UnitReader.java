@@ -20,15 +20,22 @@ import org.parasift.token.Tokenizer;
 public final class UnitReader {
     private final LineJoiner joiner;
     private final ParagraphDivider divider;
+    private final boolean screens;
 
-    public UnitReader(Segmenter segmenter, EnglishCheck english) {
+    /** Creates a reader. If it {@code screens}, it skips the paragraphs in which a cheap test finds nothing to divide. */
+    public UnitReader(Segmenter segmenter, EnglishCheck english, boolean screens) {
         this.joiner = new LearnedJoiner(segmenter.gaps(), segmenter.joins()::score, english);
-        this.divider = new ParagraphDivider(segmenter.gaps(), segmenter.margins(), english);
+        this.divider = new ParagraphDivider(segmenter.gaps(), segmenter.margins(), english, screens);
+        this.screens = screens;
     }
 
     /** Finds the units of an article. Unless {@code divides}, each of its lines stays whole. */
-    @SuppressWarnings("ReferenceEquality") // an article without literal breaks is returned as it is
     public UnitLayout read(Article source, boolean divides) {
+        return read(source, divides, 0);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an article without literal breaks is returned as it is
+    private UnitLayout read(Article source, boolean divides, int shortestDivided) {
         Article lines = divides ? LiteralBreaks.replace(source) : source;
         Markdown markdown = Markdown.read(lines.text());
         MarkdownLines structure = new MarkdownLines(lines, markdown);
@@ -46,7 +53,7 @@ public final class UnitReader {
         for (int index = 0; index < passages.size(); index++) {
             Passage passage = withDoubleMarks(passages.get(index));
             Piece whole = Piece.whole(index, passage.text().length());
-            if (divides && isDivisible(passage, visible)) {
+            if (divides && passage.text().length() >= shortestDivided && isDivisible(passage, visible)) {
                 addDivided(passage, whole, length, new PassageCuts(passage, lines.text(), markdown, structure), units);
             } else {
                 units.add(passage, whole);
@@ -79,7 +86,8 @@ public final class UnitReader {
 
     /** Returns an article with line breaks for its literal ones, and between the pieces of its merged lines. */
     public Article restoreLineBreaks(Article source) {
-        UnitLayout layout = read(source, true);
+        // A shorter line is divided only at attached boilerplate, which gets no line of its own.
+        UnitLayout layout = read(source, true, screens ? ParagraphDivider.MERGED_ARTICLE : 0);
         return RestoredLines.of(source, layout);
     }
 

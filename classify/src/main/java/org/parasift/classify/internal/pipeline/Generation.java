@@ -84,7 +84,7 @@ public enum Generation {
             CompiledModel model, TextModelScorer scorer, Supplier<ArticleAnalyzer> newAnalyzer) {
         return model.segmenter()
                 .map(segmenter -> this == NETWORK || segmenter.dividesFirst()
-                        ? new UnitSegments(new UnitReader(segmenter, model.englishCheck()))
+                        ? new UnitSegments(new UnitReader(segmenter, model.englishCheck(), this == NETWORK))
                         : new SegmentAnalyzer(segmenter, model.englishCheck(), model.policy(), scorer, newAnalyzer));
     }
 }

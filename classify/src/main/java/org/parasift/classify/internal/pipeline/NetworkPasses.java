@@ -35,7 +35,7 @@ final class NetworkPasses {
         }
         return new Passes(
                 new UnitLayoutPass(
-                        scorer.text(), new UnitReader(model.segmenter().orElseThrow(), model.englishCheck())),
+                        scorer.text(), new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), true)),
                 model.languagePass(scorer),
                 scoring(model, scorer, cleansOtherLanguages),
                 Pass.SKIP,

@@ -52,7 +52,8 @@ record TreePasses(Generation generation, CompiledModel model, TextModelScorer sc
 
     private Pass layout(PreparedText text) {
         if (model.dividesFirst()) {
-            return new UnitLayoutPass(text, new UnitReader(model.segmenter().orElseThrow(), model.englishCheck()));
+            return new UnitLayoutPass(
+                    text, new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), false));
         }
         return switch (generation) {
             case GENERAL -> new LinePass(text);

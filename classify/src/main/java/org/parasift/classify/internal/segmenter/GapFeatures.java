@@ -12,6 +12,9 @@ public final class GapFeatures {
     /** The number of features of every gap. */
     public static final int COUNT = 22;
 
+    /** The number of features that a {@link GapScreen} reads. */
+    static final int SCREENED = 4;
+
     /** Longer sentences count as this many words. */
     private static final int LONGEST_SENTENCE = 30;
 
@@ -62,6 +65,24 @@ public final class GapFeatures {
         for (int i = 0; otherLanguage && i < COUNT; i++) {
             keys[i] = mix(keys[i], SEED);
         }
+    }
+
+    /** Writes the English {@link #keys} that say most about whether boilerplate starts at a gap. */
+    static void openingKeys(Words words, int word, long[] keys) {
+        long after = words.hash(word);
+        keys[0] = key(0, words.hash(word - 1), 0);
+        keys[1] = key(1, after, 0);
+        keys[2] = key(3, mix(words.hash(word + 1), ~after * 3), 0);
+        keys[3] = key(8, words.hash(word + 1), words.shape(word));
+    }
+
+    /** Writes those that say most about whether it ends there. */
+    static void closingKeys(Words words, int word, long[] keys) {
+        int opening = words.sentenceStart(word - 1);
+        keys[0] = key(0, words.hash(word - 1), 0);
+        keys[1] = key(1, words.hash(word), 0);
+        keys[2] = key(18, words.hash(opening), words.endsSentence(word - 1) ? 1 : 0);
+        keys[3] = key(19, words.hash(opening), words.hash(opening + 1));
     }
 
     private static long key(int feature, long first, long second) {

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.segmenter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.EnglishCheck;
 
 /** Cuts a paragraph into pieces where the gap model predicts that a line break is missing. Owned by one thread. */
@@ -32,6 +33,7 @@ public final class ParagraphDivider {
     private final Words words;
     private final Segmenter.Margins margins;
     private final EnglishCheck english;
+    private final @Nullable GapScreen screen;
 
     /** The gap before a word that could start a paragraph. */
     private record Candidate(int word, Gap gap) {}
@@ -42,7 +44,14 @@ public final class ParagraphDivider {
         boolean allows(int end, int nextStart);
     }
 
+    /** Creates a divider that scores the gaps of every paragraph. */
     public ParagraphDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english) {
+        this(gaps, margins, english, false);
+    }
+
+    /** Creates a divider. If it {@code screens}, it scores only the paragraphs that pass a {@link GapScreen}. */
+    public ParagraphDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english, boolean screens) {
+        this.screen = screens ? new GapScreen(gaps, LONGEST_HEAD, MERGED_PASSAGE) : null;
         this.scorer = gaps.scorer();
         this.words = scorer.words();
         this.margins = margins;
@@ -51,13 +60,17 @@ public final class ParagraphDivider {
 
     /** Returns the pieces of a paragraph's text, or only {@code whole}. */
     public List<Piece> divide(String text, Piece whole, long articleLength, Cuts cuts) {
+        boolean isLong = isLong(text, articleLength);
+        if (text.length() <= SHORTEST_STORY || (screen != null && !isLong && !screen.mayNeedDivision(text))) {
+            return List.of(whole);
+        }
         // A paragraph has line breaks only if the caller wants its lines to be classified as one.
-        if (text.length() <= SHORTEST_STORY || text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0) {
+        if (text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0) {
             return List.of(whole);
         }
         words.open(text, 0, text.length());
         List<Piece> pieces = List.of(whole);
-        if (isMerged(text, articleLength)) {
+        if (isLong || (text.length() >= MERGED_ARTICLE && hasGluedSentences())) {
             pieces = cut(text, whole, isOtherLanguage(text) ? Piece.Kind.SENTENCE : Piece.Kind.FLATTENED, cuts);
         } else if (hasAttachedBoilerplate(text) && !isOtherLanguage(text)) {
             pieces = cut(text, whole, Piece.Kind.ATTACHED, cuts);
@@ -66,9 +79,10 @@ public final class ParagraphDivider {
         return pieces;
     }
 
-    private boolean isMerged(String text, long articleLength) {
+    /** Tests whether the length alone suggests that a text holds several paragraphs. */
+    private static boolean isLong(String text, long articleLength) {
         return text.length() >= MERGED_PASSAGE
-                || (text.length() >= MERGED_ARTICLE && (2L * text.length() >= articleLength || hasGluedSentences()));
+                || (text.length() >= MERGED_ARTICLE && 2L * text.length() >= articleLength);
     }
 
     /** Tests for two sentences without a space between them, as in {@code said.The}. */

@@ -1,0 +1,19 @@
+package org.parasift.classify;
+
+import org.parasift.classify.internal.language.LearnedDetector;
+import org.parasift.classify.internal.segmenter.Segmenter;
+
+/** Gives the tests of internal packages parts of the built-in model. */
+public final class BuiltInParts {
+    private static final Model MODEL = ParagraphClassifier.builtIn().model();
+
+    private BuiltInParts() {}
+
+    public static Segmenter segmenter() {
+        return MODEL.segmentModel().orElseThrow().segmenter();
+    }
+
+    public static LearnedDetector detector() {
+        return (LearnedDetector) MODEL.languageIdModel().orElseThrow().detector();
+    }
+}

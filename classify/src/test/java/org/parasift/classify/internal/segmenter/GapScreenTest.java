@@ -1,0 +1,69 @@
+package org.parasift.classify.internal.segmenter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.BuiltInParts;
+
+class GapScreenTest {
+    private static final String STORY =
+            "The two foreign ministers met for six hours in Lima and agreed to send joint patrols to the crossing.";
+    private static final Segmenter SEGMENTER = BuiltInParts.segmenter();
+
+    private final GapScreen screen = new GapScreen(SEGMENTER.gaps(), 12, 1500);
+
+    private static List<Piece> divide(String text, boolean screens) {
+        return new ParagraphDivider(
+                        SEGMENTER.gaps(),
+                        SEGMENTER.margins(),
+                        BuiltInParts.detector().englishCheck(),
+                        screens)
+                .divide(text, Piece.whole(0, text.length()), 100_000, (end, next) -> true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ADVERTISEMENT %s",
+                "ADVERTISEMENT%s",
+                "%s (AP Photo/Ana Vega)",
+                "%sSign up for our daily newsletter.",
+                "%s   Follow us on Twitter for the latest news.",
+                "“%s” (Photo: Ana Vega, AP)",
+                "%1$s%1$s%1$s%1$s"
+            })
+    void aScreenedParagraphHasTheSamePieces(String frame) {
+        String text = frame.formatted(STORY);
+        assertThat(divide(text, true)).isEqualTo(divide(text, false)).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void mostOrdinaryParagraphsDoNotPass() throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("../seeds/000_e9ef81e98f718a95.txt")).stream()
+                .filter(line -> line.length() > 100)
+                .toList();
+        assertThat(lines.stream().filter(screen::mayNeedDivision)).hasSizeLessThan(lines.size() / 3);
+    }
+
+    @Test
+    void anyTextIsReadToItsEnd() {
+        List<String> parts = List.of(" ", " ", ".", "?", "。", "“", "”", "A", "b", "[", "](", ")", "\u00a0", "\n", "😀");
+        for (int seed = 0; seed < 2000; seed++) {
+            Random random = new Random(seed);
+            String noise = random.ints(random.nextInt(30), 0, parts.size())
+                    .mapToObj(parts::get)
+                    .collect(Collectors.joining());
+            assertThat(screen.mayNeedDivision(noise + " The talks ended.Sign up. " + noise))
+                    .as("seed %d", seed)
+                    .isTrue();
+        }
+    }
+}
