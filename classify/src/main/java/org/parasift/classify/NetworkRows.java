@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.layout.Span;
@@ -14,11 +15,13 @@ import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
+import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.Article;
+import org.parasift.token.Tokenizer;
 
 /**
- * Extracts the training rows of a network, and puts the result into a model. Only {@code parasift train --shipped} needs it;
+ * Extracts the training rows of a network, and puts the result into a model. Only {@code parasift train --shipped} and the benchmarks need it;
  * its rows and networks are internal, and may change in any release. Not thread-safe.
  */
 public final class NetworkRows {
@@ -26,6 +29,7 @@ public final class NetworkRows {
     private final EnglishCheck english;
     private final UnitReader reader;
     private final NetworkInputs inputs;
+    private final Page page = new Page();
 
     /**
      * Creates an extractor.
@@ -41,16 +45,26 @@ public final class NetworkRows {
     }
 
     /**
-     * Divides and encodes an article as a classifier does.
+     * {@return the network of a model, if it has one}
+     *
+     * @param model any model
+     */
+    public static Optional<Network> networkOf(Model model) {
+        return model.scorer() instanceof NetworkScorer scorer ? Optional.of(scorer.network()) : Optional.empty();
+    }
+
+    /**
+     * Divides and encodes an article as a classifier does, but scores the gaps of every paragraph.
      *
      * @param article the article
      * @return the rows of each window
      */
     public List<List<UnitRow>> extract(Article article) {
         UnitLayout units = reader.read(article, true);
-        char[] chars = units.layout().article().text().toCharArray();
+        page.open(units.layout().article(), Tokenizer.standard());
         int size = units.layout().article().paragraphs().size();
-        boolean otherLanguage = english.measure(chars, 0, chars.length).isOther();
+        boolean otherLanguage =
+                english.measure(page, units.layout().article().text().length()).isOther();
         long prose = NetworkInputs.prose(units);
         int[] starts = new int[size];
         int[] ends = new int[size];
@@ -63,7 +77,7 @@ public final class NetworkRows {
         List<List<UnitRow>> windows = new ArrayList<>();
         for (int next = 0; next < size; next = Window.of(next, size).scoredEnd()) {
             Window window = Window.of(next, size);
-            inputs.encode(units, chars, window, otherLanguage, prose);
+            inputs.encode(units, page, window, otherLanguage, prose);
             List<UnitRow> rows = new ArrayList<>();
             for (int i = window.start(); i < window.end(); i++) {
                 rows.add(new UnitRow(inputs.unit(i - window.start()).copy(), starts[i], ends[i], window.scores(i)));

@@ -2,6 +2,7 @@ package org.parasift.features;
 
 import java.util.function.IntPredicate;
 import org.parasift.features.text.ArticleText;
+import org.parasift.features.text.WordEntries.Field;
 import org.parasift.token.Tokenizer;
 
 /**
@@ -35,21 +36,21 @@ public final class ArticleSubwords {
         counts.clear();
         counter.position = 0;
         titleText.read(title, Tokenizer.standard());
-        read(titleText, 0, ArticleWords.TITLE_WEIGHT, vocabulary);
+        counter.weight = ArticleWords.TITLE_WEIGHT;
+        vocabulary.split(titleText.chars(), titleText.tokens(), 0, end(titleText, 0), counter);
         ArticleText text = page.text();
         for (int p = 0; p < text.paragraphs() && counter.position < MAX_SUBWORDS; p++) {
             if (story.test(p)) {
-                read(text, p, ArticleWords.lineWeight(text, p), vocabulary);
+                counter.weight = ArticleWords.lineWeight(text, p);
+                vocabulary.split(page.entries(), Field.TOPIC_SUBWORDS, text.firstToken(p), end(text, p), counter);
             }
         }
         return counts;
     }
 
-    private void read(ArticleText text, int paragraph, float weight, Subwords vocabulary) {
-        int first = text.firstToken(paragraph);
-        int end = Math.min(text.endToken(paragraph), first + MAX_SUBWORDS - counter.position);
-        counter.weight = weight;
-        vocabulary.split(text.chars(), text.tokens(), first, end, counter);
+    /** Returns the token after the last one that is read of a paragraph. */
+    private int end(ArticleText text, int paragraph) {
+        return Math.min(text.endToken(paragraph), text.firstToken(paragraph) + MAX_SUBWORDS - counter.position);
     }
 
     private final class Counter implements Subwords.Sink {

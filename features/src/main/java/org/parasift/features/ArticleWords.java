@@ -1,10 +1,12 @@
 package org.parasift.features;
 
 import java.util.function.IntPredicate;
+import org.parasift.features.text.ArticleEntries;
 import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.Buffers;
 import org.parasift.features.text.Stemmer;
-import org.parasift.features.text.Vocabulary;
+import org.parasift.features.text.WordEntries;
+import org.parasift.features.text.WordEntries.Field;
 import org.parasift.features.text.WordLists;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
@@ -40,10 +42,20 @@ public final class ArticleWords {
     /** Added to the squared norm, so that a text with few known words has a short vector and an uncertain prediction. */
     private static final double NORM_SMOOTHING = 20;
 
+    /** In the entry of a word that is not counted. */
+    private static final long NO_KEY = 1;
+
     private final FeatureVector counts = new FeatureVector();
     private final FeatureVector vector = new FeatureVector();
     private final ArticleText titleText = new ArticleText();
-    private float[] wordWeights = new float[512];
+
+    // By the number of the word.
+    private float[] wordWeights = {};
+    private int[] firstTokens = {};
+
+    // By the index of the count: the entry that holds its key, or 0 if there is none, and the key's row in the idf.
+    private int[] keyEntries = {};
+    private int[] rows = {};
 
     /** Creates an extractor. */
     public ArticleWords() {}
@@ -61,21 +73,20 @@ public final class ArticleWords {
 
     private FeatureVector count(Page page, String title, IntPredicate story) {
         counts.clear();
-        ArticleText text = page.text();
-        Vocabulary vocabulary = page.vocabulary();
-        weighWords(text, vocabulary, story);
-        long[] stems = vocabulary.stems(text);
-        for (int word = 0; word < vocabulary.size(); word++) {
-            if (wordWeights[word] > 0 && (vocabulary.lists(word) & WordLists.STOP) == 0) {
-                add(text.tokens(), vocabulary.firstToken(word), stems[word], wordWeights[word]);
-            }
-        }
+        ArticleEntries article = page.entries();
+        WordEntries table = article.table();
         titleText.read(title, Tokenizer.standard());
         Tokens titleTokens = titleText.tokens();
-        for (int i = 0; i < titleTokens.size(); i++) {
-            if ((WordLists.of(titleTokens.hash(i)) & WordLists.STOP) == 0) {
-                add(titleTokens, i, Stemmer.keyOfWord(titleText.chars(), titleTokens, i), TITLE_WEIGHT);
+        weighWords(article, story);
+        keyEntries = Buffers.fit(keyEntries, table.numbered() + titleTokens.size());
+        for (int word = 0; word < table.numbered(); word++) {
+            if (wordWeights[word] > 0) {
+                int token = firstTokens[word];
+                add(article.text(), token, table, article.entries()[token], wordWeights[word]);
             }
+        }
+        for (int token = 0; token < titleTokens.size(); token++) {
+            add(titleText, token, table, table.find(titleTokens.hash(token)), TITLE_WEIGHT);
         }
         return counts;
     }
@@ -102,33 +113,56 @@ public final class ArticleWords {
      * @return the vector, valid until the next call
      */
     public FeatureVector weigh(Page page, String title, IntPredicate story, Idf idf) {
-        count(page, title, story).find(idf.table());
+        count(page, title, story);
+        findRows(page.entries().table(), idf);
         double squares = NORM_SMOOTHING;
         for (int i = 0; i < counts.size(); i++) {
-            double weight = idf.weight(counts.row(i) - 1);
+            double weight = idf.weight(rows[i]);
             squares += counts.value(i) * weight * weight;
         }
         vector.clear(idf.table().index(), counts.size());
         for (int i = 0; i < counts.size(); i++) {
-            if (counts.row(i) > 0) {
-                float value = (float) (Math.sqrt(counts.value(i) / squares) * idf.weight(counts.row(i) - 1));
-                vector.addFound(counts.key(i), counts.entry(i), value);
+            if (rows[i] >= 0) {
+                float value = (float) (Math.sqrt(counts.value(i) / squares) * idf.weight(rows[i]));
+                vector.addFound(counts.key(i), rows[i] + 1L, value);
             }
         }
         return vector;
     }
 
-    private void weighWords(ArticleText text, Vocabulary vocabulary, IntPredicate story) {
-        wordWeights = Buffers.zeroed(wordWeights, vocabulary.size());
-        int position = 0;
-        for (int p = 0; p < text.paragraphs() && position < MAX_TOKENS; p++) {
-            if (!story.test(p)) {
+    private void findRows(WordEntries table, Idf idf) {
+        table.use(Field.TOPIC_ROW, idf);
+        rows = Buffers.fit(rows, counts.size());
+        for (int i = 0; i < counts.size(); i++) {
+            int entry = keyEntries[i];
+            if (entry == 0) {
+                rows[i] = idf.table().row(counts.key(i));
                 continue;
             }
-            float weight = lineWeight(text, p);
-            for (int t = text.firstToken(p); t < text.endToken(p) && position < MAX_TOKENS; t++) {
-                wordWeights[vocabulary.at(t)] += weight * HALF_WEIGHT_TOKENS / (HALF_WEIGHT_TOKENS + position);
-                position += weight == PROSE_WEIGHT ? 1 : 0;
+            if (table.get(entry, Field.TOPIC_ROW) == WordEntries.UNKNOWN) {
+                table.setRow(entry, Field.TOPIC_ROW, idf.table().row(counts.key(i)));
+            }
+            rows[i] = table.row(entry, Field.TOPIC_ROW);
+        }
+    }
+
+    /** Numbers the words in order of their first occurrence, also outside the story, and sums their weights. */
+    private void weighWords(ArticleEntries article, IntPredicate story) {
+        ArticleText text = article.text();
+        WordEntries table = article.table();
+        int[] entries = article.entries();
+        table.startNumbering();
+        wordWeights = Buffers.zeroed(wordWeights, text.tokens().size());
+        firstTokens = Buffers.fit(firstTokens, text.tokens().size());
+        int position = 0;
+        for (int p = 0; p < text.paragraphs() && position < MAX_TOKENS; p++) {
+            float weight = story.test(p) ? lineWeight(text, p) : 0;
+            int step = weight == PROSE_WEIGHT ? 1 : 0;
+            int end = text.endToken(p);
+            for (int t = text.firstToken(p); t < end && position < MAX_TOKENS; t++) {
+                firstTokens[table.numbered()] = t; // the next new word overwrites a repeat
+                wordWeights[table.number(entries[t])] += weight * HALF_WEIGHT_TOKENS / (HALF_WEIGHT_TOKENS + position);
+                position += step;
             }
         }
     }
@@ -148,11 +182,28 @@ public final class ArticleWords {
         return ".!?".indexOf(text.chars()[last]) >= 0;
     }
 
-    /** Counts a word by its stem. The stemmer rejects two-letter words, but EU, UK and UN are evidence. */
-    private void add(Tokens tokens, int token, long stem, float weight) {
-        long hash = tokens.end(token) - tokens.start(token) == 2 ? tokens.hash(token) : stem;
-        if (hash != 0 && tokens.kind(token) == TokenKind.WORD) {
-            counts.add(NGrams.wordKey(hash), weight);
+    private void add(ArticleText text, int token, WordEntries table, int entry, float weight) {
+        Tokens tokens = text.tokens();
+        if (tokens.kind(token) != TokenKind.WORD) {
+            return;
         }
+        boolean usesEntry = !Stemmer.dependsOnForm(text.chars(), tokens, token);
+        if (usesEntry && table.get(entry, Field.TOPIC_KEY) == WordEntries.UNKNOWN) {
+            table.set(entry, Field.TOPIC_KEY, key(text, token));
+        }
+        long key = usesEntry ? table.get(entry, Field.TOPIC_KEY) : key(text, token);
+        if (key != NO_KEY) {
+            keyEntries[counts.size()] = usesEntry ? entry : 0; // the next new key overwrites a repeat
+            counts.add(key, weight);
+        }
+    }
+
+    /** Returns the key of a word's stem. The stemmer rejects two-letter words, but EU, UK and UN are evidence. */
+    private static long key(ArticleText text, int token) {
+        Tokens tokens = text.tokens();
+        long stem = tokens.end(token) - tokens.start(token) == 2
+                ? tokens.hash(token)
+                : Stemmer.keyOfWord(text.chars(), tokens, token);
+        return stem == 0 || (WordLists.of(tokens.hash(token)) & WordLists.STOP) != 0 ? NO_KEY : NGrams.wordKey(stem);
     }
 }

@@ -126,11 +126,6 @@ public final class FeatureVector {
         return size++;
     }
 
-    /** Returns a feature's lookup result from the last {@link #find}. */
-    long entry(int i) {
-        return entries[i];
-    }
-
     void increment(int i) {
         values[i]++;
     }

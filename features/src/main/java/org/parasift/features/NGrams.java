@@ -7,7 +7,7 @@ import org.parasift.token.Tokens;
 
 /** Counts word and character n-grams and gives them names. Their keys are part of the model format. */
 final class NGrams {
-    private static final long WORD = FeatureKeys.of("word:");
+    private static final long WORD = FeatureKeys.WORD;
     private static final long BEGINNING = FeatureKeys.of("^");
     private static final long END = FeatureKeys.of("$");
     private static final long CHARS = FeatureKeys.of("chars:");

@@ -8,6 +8,7 @@ import org.parasift.features.cohesion.LexicalCohesion;
 import org.parasift.features.cohesion.PassageCohesion;
 import org.parasift.features.cohesion.SemanticCohesion;
 import org.parasift.features.cohesion.StoryCohesion;
+import org.parasift.features.text.ArticleEntries;
 import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.ContentWords;
 import org.parasift.features.text.LineCounts;
@@ -34,6 +35,7 @@ public final class Page {
      */
     private enum Analysis {
         TOKENS,
+        ENTRIES,
         LAYOUT,
         VOCABULARY,
         CONTENT_WORDS,
@@ -48,6 +50,7 @@ public final class Page {
     private final Runnable[] analyses =
             Stream.of(Analysis.values()).map(this::task).toArray(Runnable[]::new);
     private final ArticleText text = new ArticleText();
+    private final ArticleEntries entries = new ArticleEntries(text);
     private final ParagraphLayout layout = new ParagraphLayout();
     private final Vocabulary vocabulary = new Vocabulary();
     private final ShapeCounter shapeCounter = new ShapeCounter();
@@ -80,6 +83,7 @@ public final class Page {
     public void open(TokenizedArticle tokenized) {
         if (!text.isOf(tokenized)) {
             text.read(tokenized);
+            tokenizer = tokenized.tokenizer();
             made = 1 << Analysis.TOKENS.ordinal();
         }
     }
@@ -171,6 +175,13 @@ public final class Page {
         return text.chars();
     }
 
+    /** {@return the tokens with what is known about their words; internal to Parasift, and may change in any release} */
+    @SuppressWarnings("exports") // only for Parasift's other jars
+    public ArticleEntries entries() {
+        require(Analysis.ENTRIES);
+        return entries;
+    }
+
     /** Returns whether an extractor was the last to call {@link #readBy}. */
     boolean isReadBy(Object extractor) {
         return reader == extractor;
@@ -186,7 +197,7 @@ public final class Page {
         lexicon = newLexicon;
         seenLines = newSeenLines;
         scores = newScores;
-        made &= 1 << Analysis.TOKENS.ordinal() | 1 << Analysis.LAYOUT.ordinal() | 1 << Analysis.VOCABULARY.ordinal();
+        made &= (1 << Analysis.CONTENT_WORDS.ordinal()) - 1; // the earlier analyses need no tables
     }
 
     ArticleText text() {
@@ -263,6 +274,7 @@ public final class Page {
     private Runnable task(Analysis analysis) {
         return switch (analysis) {
             case TOKENS -> () -> text.tokenize(tokenizer);
+            case ENTRIES -> () -> entries.read(text().tokens(), tokenizer);
             case LAYOUT -> () -> layout.read(text());
             case VOCABULARY -> () -> vocabulary.read(text().tokens());
             case CONTENT_WORDS -> () -> contentWords.read(text(), layout(), vocabulary(), lexicon);

@@ -3,6 +3,9 @@ package org.parasift.features;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.text.ArticleEntries;
+import org.parasift.features.text.ArticleText;
+import org.parasift.features.text.WordEntries;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -88,10 +91,58 @@ public final class Subwords {
             int row = table.row(tokens.hash(t));
             if (row >= 0) {
                 sink.accept(row, start, tokens.end(t));
-            } else if (splitsWords && (tokens.kind(t) == TokenKind.WORD || tokens.kind(t) == TokenKind.HANGUL)) {
+            } else if (splitsWords && isWord(tokens.kind(t))) {
                 match(chars, start, tokens.end(t), true, sink);
             }
         }
+    }
+
+    /**
+     * Gives the same result as {@link #split(char[], Tokens, int, int, Sink)}, but splits only words that are new to the
+     * thread. Internal to Parasift, and may change in any release.
+     *
+     * @param article the tokens
+     * @param field the field that keeps the subwords of a word
+     * @param from the first token
+     * @param to the token after the last
+     * @param sink receives the entries in order
+     */
+    @SuppressWarnings("exports") // only for Parasift's other jars
+    public void split(ArticleEntries article, WordEntries.Field field, int from, int to, Sink sink) {
+        Tokens tokens = article.text().tokens();
+        WordEntries words = article.table();
+        words.use(field, this);
+        for (int t = from, next; t < to; t = next) {
+            next = t + 1;
+            if (isWord(tokens.kind(t))) {
+                long range = listedRange(article, field, t);
+                for (int i = (int) (range >>> Integer.SIZE) - 1; i < (int) range; i++) {
+                    sink.accept(words.listedRow(i), tokens.start(t), tokens.end(t));
+                }
+            } else {
+                while (next < to && !isWord(tokens.kind(next))) {
+                    next++;
+                }
+                split(article.text().chars(), tokens, t, next, sink);
+            }
+        }
+    }
+
+    /** Returns the start of a word's listed rows plus 1 in the high half, and their end in the low half. */
+    private long listedRange(ArticleEntries article, WordEntries.Field field, int token) {
+        WordEntries words = article.table();
+        int entry = article.entries()[token];
+        if (words.get(entry, field) == WordEntries.UNKNOWN) {
+            long first = words.listedRows();
+            ArticleText text = article.text();
+            split(text.chars(), text.tokens(), token, token + 1, (row, start, end) -> words.listRow(row));
+            words.set(entry, field, (first + 1) << Integer.SIZE | words.listedRows());
+        }
+        return words.get(entry, field);
+    }
+
+    private static boolean isWord(TokenKind kind) {
+        return kind == TokenKind.WORD || kind == TokenKind.HANGUL;
     }
 
     /**

@@ -4,6 +4,9 @@ package org.parasift.features.hash;
 public final class FeatureKeys {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
+    /** The key that word n-grams extend. */
+    public static final long WORD = of("word:");
+
     private FeatureKeys() {}
 
     /** Returns the key of a named feature. */

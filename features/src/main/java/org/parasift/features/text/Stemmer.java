@@ -25,7 +25,7 @@ public final class Stemmer {
      * Tests whether tokens with this token's hash may have different keys. Folding merges the kinds of apostrophe, and
      * the JDK may lack some of the tokenizer's case mappings.
      */
-    static boolean dependsOnForm(char[] text, Tokens tokens, int i) {
+    public static boolean dependsOnForm(char[] text, Tokens tokens, int i) {
         int end = tokens.end(i);
         return text[tokens.start(i)] >= 0x80
                 || (end - tokens.start(i) > 1 && !isPlain(text[end - 2]) && (text[end - 1] | 0x20) == 's');

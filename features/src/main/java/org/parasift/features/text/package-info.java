@@ -4,6 +4,8 @@
  *
  * <p>Start with {@link org.parasift.features.text.ArticleText}, which holds the article in flat arrays.
  * {@link org.parasift.features.text.ParagraphLayout} describes how paragraphs start and end,
+ * {@link org.parasift.features.text.ArticleEntries} looks each token up in the
+ * {@link org.parasift.features.text.WordEntries},
  * {@link org.parasift.features.text.Vocabulary} numbers the distinct words, and
  * {@link org.parasift.features.text.ContentWords} indexes the content words. Learned data is in
  * {@link org.parasift.features.text.WordTable} and {@link org.parasift.features.text.LineCounts}.

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.language;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
 import org.parasift.token.Tokenizer;
@@ -36,6 +37,7 @@ public final class LearnedCheck implements EnglishCheck {
 
     private final SampleScorer languages;
     private final SampleScorer englishWords;
+    private final EntryScorer englishEntries;
     private final int english;
     private final Letters letters = new Letters();
     private final Page page = new Page();
@@ -46,9 +48,13 @@ public final class LearnedCheck implements EnglishCheck {
     /** Whether {@link #scores} belong to the last sample that was added. */
     private boolean scored;
 
+    /** The page whose text is being measured, or null if it is not from one. */
+    private @Nullable Page source;
+
     LearnedCheck(List<String> codes, SampleScorer languages, SampleScorer englishWords) {
         this.languages = languages;
         this.englishWords = englishWords;
+        this.englishEntries = new EntryScorer(englishWords);
         this.english = codes.indexOf(LanguageDetector.ENGLISH);
         this.scores = new double[codes.size()];
     }
@@ -66,6 +72,16 @@ public final class LearnedCheck implements EnglishCheck {
     }
 
     @Override
+    public LanguageMix measure(Page article, int length) {
+        source = article;
+        try {
+            return measure(article.chars(), 0, length);
+        } finally {
+            source = null;
+        }
+    }
+
+    @Override
     public boolean isProbablyOther(char[] text, int from, int to) {
         measure(text, from, to);
         return mix.other + mix.unclear > mix.english;
@@ -76,10 +92,10 @@ public final class LearnedCheck implements EnglishCheck {
         samples.select(text, from, to);
         for (int i = 0; i < samples.count(); i++) {
             letters.count(text, samples.start(i), samples.end(i));
-            if (letters.nonLatin > 0 || openAndScoreWords(text, samples.start(i), samples.end(i)) < NOT_ENGLISH) {
+            if (letters.nonLatin > 0 || scoreWords(text, samples.start(i), samples.end(i)) < NOT_ENGLISH) {
                 return false;
             }
-            scoreOpenSample();
+            scoreLanguages(text, samples.start(i), samples.end(i));
             if (!leadsWithEnglish(letters.latin < MIN_OTHER_LETTERS ? CERTAINLY_ENGLISH : ENGLISH)) {
                 return false;
             }
@@ -100,8 +116,7 @@ public final class LearnedCheck implements EnglishCheck {
             return 0;
         }
         if (!scored) {
-            page.open(text, from, to, Tokenizer.standard());
-            scoreOpenSample();
+            scoreLanguages(text, from, to);
         }
         for (int language = 0; language < sums.length; language++) {
             sums[language] += letters.total() * scores[language];
@@ -118,12 +133,12 @@ public final class LearnedCheck implements EnglishCheck {
             mix.unclear += letters.latin;
             return false;
         }
-        double byWords = openAndScoreWords(text, from, to);
+        double byWords = scoreWords(text, from, to);
         if (byWords < FOREIGN_WORDS && isLongProse()) {
             mix.other += letters.latin;
             return false;
         }
-        if (isEnglish(byWords)) {
+        if (byWords >= ENGLISH || isEnglishByCharacters(text, from, to)) {
             mix.english += letters.latin;
             return true;
         }
@@ -135,21 +150,22 @@ public final class LearnedCheck implements EnglishCheck {
         return false;
     }
 
-    private boolean isEnglish(double byWords) {
-        if (byWords >= ENGLISH) {
-            return true;
-        }
-        scoreOpenSample();
+    private boolean isEnglishByCharacters(char[] text, int from, int to) {
+        scoreLanguages(text, from, to);
         return leadsWithEnglish(ENGLISH);
     }
 
-    private double openAndScoreWords(char[] text, int from, int to) {
+    private double scoreWords(char[] text, int from, int to) {
+        if (source != null && englishEntries.canScore(source, from, to)) {
+            return englishEntries.score(source.entries(), from, to);
+        }
         page.open(text, from, to, Tokenizer.standard());
         englishWords.score(page, features, wordScore);
         return wordScore[0];
     }
 
-    private void scoreOpenSample() {
+    private void scoreLanguages(char[] text, int from, int to) {
+        page.open(text, from, to, Tokenizer.standard());
         languages.score(page, features, scores);
         scored = true;
     }

@@ -31,6 +31,14 @@ public final class SampleScorer {
         return outputs;
     }
 
+    FeatureRecipe recipe() {
+        return extractor.recipe();
+    }
+
+    SparseWeights weights() {
+        return weights.get();
+    }
+
     /** Writes the scores of the text that is open in a page. */
     void score(Page page, FeatureVector scratch, double[] into) {
         extractor.bags(page, 0, scratch);

@@ -99,15 +99,28 @@ public final class SparseWeights {
 
     /** Writes the {@link #scores} into an array. */
     public void score(FeatureVector features, double[] scores) {
-        System.arraycopy(biases, 0, scores, 0, biases.length);
+        writeBiases(scores);
         features.find(table);
         for (int i = 0; i < features.size(); i++) {
-            int row = features.row(i) - 1;
-            if (row >= 0) {
-                double value = features.value(i);
-                for (int at = start[row]; at < start[row + 1]; at++) {
-                    scores[labels[at]] += value * weight(at);
-                }
+            add(features.row(i) - 1, features.value(i), scores);
+        }
+    }
+
+    /** Writes the scores of a text without features. */
+    public void writeBiases(double[] scores) {
+        System.arraycopy(biases, 0, scores, 0, biases.length);
+    }
+
+    /** Returns the row of a feature, or -1. */
+    public int row(long key) {
+        return table.row(key);
+    }
+
+    /** Adds a multiple of a feature's weights to the scores. Row -1 has none. */
+    public void add(int row, double value, double[] scores) {
+        if (row >= 0) {
+            for (int at = start[row]; at < start[row + 1]; at++) {
+                scores[labels[at]] += value * weight(at);
             }
         }
     }

@@ -5,6 +5,7 @@ import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
+import org.parasift.features.Page;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.network.SubwordVectors;
@@ -32,15 +33,13 @@ public final class NetworkInputs {
     /**
      * Encodes a window of an article.
      *
-     * @param chars the text of the layout's article
+     * @param page has the layout's article open
      * @param prose the result of {@link #prose}
      */
-    public void encode(UnitLayout units, char[] chars, Window window, boolean otherLanguage, long prose) {
+    public void encode(UnitLayout units, Page page, Window window, boolean otherLanguage, long prose) {
         encoder.clear(otherLanguage);
-        List<Paragraph> paragraphs = units.layout().article().paragraphs();
         for (int i = window.start(); i < window.end(); i++) {
-            EncodedUnit unit = encoder.add(
-                    chars, paragraphs.get(i).start(), paragraphs.get(i).end());
+            EncodedUnit unit = encoder.add(page, i);
             describeSyntax(units.layout(), i, unit);
             if (units.kind(i) != Piece.Kind.LINE) {
                 describePiece(units, i, unit);
@@ -49,15 +48,16 @@ public final class NetworkInputs {
         encoder.finish(prose);
     }
 
-    /** Encodes a text as an article of one unit. */
-    public void encode(char[] chars, int length) {
+    /** Encodes the first paragraph of a page as an article of one unit. */
+    public void encode(Page page) {
+        int length = page.length(0);
         encoder.clear(false);
-        encoder.add(chars, 0, length);
+        encoder.add(page, 0);
         encoder.finish(length >= TextEncoder.PROSE ? length : 0);
     }
 
     private static void describeSyntax(Layout layout, int index, EncodedUnit unit) {
-        LineForm form = LineForm.at(index, layout.forms());
+        LineForm form = layout.markdownForm(index);
         unit.set(Input.LAYOUT_ONLY_LINKS, form == LineForm.LINKS);
         unit.set(Input.LAYOUT_HEADLINE, form == LineForm.HEADLINE);
         unit.set(Input.LAYOUT_SUBHEADING, layout.isSubheading(index));

@@ -8,6 +8,7 @@ import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Pass;
@@ -47,7 +48,7 @@ public final class ForeignParagraphPass implements Pass {
         for (int i = 0; i < table.size(); i++) {
             Unit unit = table.get(i);
             // The letters of a line of links may be those of URLs.
-            if (!unit.canBeRescored() || text.form(i) == LineForm.LINKS) {
+            if (!unit.canBeRescored() || isOnlyLinks(i)) {
                 continue;
             }
             if (isForeign(unit) || (mixed && isProbablyForeign(unit))) {
@@ -55,6 +56,11 @@ public final class ForeignParagraphPass implements Pass {
                 unit.basis = Basis.UNKNOWN_LANGUAGE;
             }
         }
+    }
+
+    private boolean isOnlyLinks(int unit) {
+        Layout layout = text.layout();
+        return layout != null && layout.markdownForm(unit) == LineForm.LINKS;
     }
 
     private boolean isDroppedWhole(UnitTable table) {

@@ -31,7 +31,7 @@ public final class LanguagePass implements Pass {
     @Override
     public void run(UnitTable table) {
         char[] chars = text.page().chars();
-        LanguageMix mix = check.measure(chars, 0, text.length());
+        LanguageMix mix = check.measure(text.page(), text.length());
         if (Mojibake.isGarbled(chars, 0, text.length(), mix.isEnglish() ? GARBLED_ENGLISH : GARBLED)) {
             table.markGarbled();
             table.setOtherLanguage(true);

@@ -65,10 +65,10 @@ final class NetworkWorker implements Scorer.Worker {
             UnitLayout units = text.units();
             if (units == null) {
                 window = SINGLE_TEXT;
-                inputs.encode(text.page().chars(), text.page().length(0));
+                inputs.encode(text.page());
             } else {
                 window = Window.of(unit, text.page().paragraphs());
-                inputs.encode(units, text.page().chars(), window, text.isOtherLanguage(), prose);
+                inputs.encode(units, text.page(), window, text.isOtherLanguage(), prose);
             }
             for (int i = 0; i < window.size(); i++) {
                 network.embed(inputs.unit(i), embeddings, pass.input(i));

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;
@@ -13,7 +14,13 @@ import org.parasift.token.Tokenizer;
 public final class Layout {
     private final Article article;
     private final String[] texts;
-    private final Map<Integer, LineForm> forms;
+
+    /** Null until they are first needed, in a layout of units. */
+    private @Nullable Map<Integer, LineForm> forms;
+
+    /** The forms that the Markdown syntax of units shows. */
+    private final Map<Integer, LineForm> markdownForms;
+
     private final int[] paragraphOf;
     private final int[] lineCounts;
     private final boolean[] isTable;
@@ -54,6 +61,7 @@ public final class Layout {
         article = count == paragraphOf.length ? plain : MarkdownText.plain(marked);
         texts = count == paragraphOf.length ? groups.lines : TextLines.texts(article);
         forms = LineForms.of(marked, texts, article == source);
+        markdownForms = forms;
         traits = List.of();
     }
 
@@ -62,6 +70,7 @@ public final class Layout {
         this.article = article;
         this.texts = TextLines.texts(article);
         this.forms = forms;
+        this.markdownForms = forms;
         paragraphOf = paragraphs.stream().mapToInt(Integer::intValue).toArray();
         lineCounts = new int[paragraphOf.length];
         isTable = new boolean[paragraphOf.length];
@@ -78,7 +87,7 @@ public final class Layout {
     private Layout(Article article, String[] texts, Map<Integer, LineForm> markdownForms, List<Traits> traits) {
         this.article = article;
         this.texts = texts;
-        this.forms = LineForms.of(texts, markdownForms);
+        this.markdownForms = markdownForms;
         this.traits = traits;
         paragraphOf = new int[texts.length];
         lineCounts = new int[texts.length];
@@ -143,7 +152,8 @@ public final class Layout {
     private Layout(Layout other, Article article, String[] texts) {
         this.article = article;
         this.texts = texts;
-        this.forms = other.forms;
+        this.forms = other.forms();
+        this.markdownForms = other.markdownForms;
         this.paragraphOf = other.paragraphOf;
         this.lineCounts = other.lineCounts;
         this.isTable = other.isTable;
@@ -169,7 +179,15 @@ public final class Layout {
 
     /** Returns the forms of its paragraphs, by index. */
     public Map<Integer, LineForm> forms() {
+        if (forms == null) {
+            forms = LineForms.of(texts, markdownForms);
+        }
         return forms;
+    }
+
+    /** Returns a paragraph's form if it has Markdown syntax. Unlike {@link #forms}, this costs nothing in plain text. */
+    public @Nullable LineForm markdownForm(int paragraph) {
+        return LineForm.at(paragraph, markdownForms) == null ? null : forms().get(paragraph);
     }
 
     /** Returns the number of lines in the original article. */

@@ -4,7 +4,10 @@ import static org.parasift.features.hash.FeatureKeys.mix;
 
 import java.util.Arrays;
 import org.parasift.features.Subwords;
+import org.parasift.features.text.ArticleEntries;
 import org.parasift.features.text.Chars;
+import org.parasift.features.text.WordEntries;
+import org.parasift.features.text.WordEntries.Field;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
 
@@ -23,8 +26,12 @@ final class Content implements Subwords.Sink {
     /** The weight of a word without a vector, which is usually a name. */
     private static final float RARE_WORD = 4;
 
+    /** In the entry of a word without a vector. */
+    private static final long NO_VECTOR = 1;
+
     private final SubwordVectors vectors;
-    private final Vocabulary vocabulary;
+    private final Subwords subwords;
+    private final RowSum sum;
 
     /** The sum of the vectors of the subwords, with length 1. */
     final float[] vector;
@@ -46,75 +53,67 @@ final class Content implements Subwords.Sink {
     private char[] chars = {};
     private int lastStart;
 
-    /** Looks up vectors for all contents of one thread. */
-    static final class Vocabulary {
-        private final SubwordVectors vectors;
-        private final Subwords subwords;
-        private final RowSum sum;
-
-        /** An array of each length, because a table looks up whole arrays. */
-        private final long[][] keys = new long[MAX_TOKENS + 1][];
-
-        private final long[] rows = new long[MAX_TOKENS];
-
-        Vocabulary(SubwordVectors vectors) {
-            this.vectors = vectors;
-            this.subwords = new Subwords(vectors.weights().table(), true);
-            this.sum = new RowSum(vectors.vectors());
-        }
-
-        /** Returns the row of each of the first tokens, or -1. One call is faster than one per token. */
-        private long[] rows(Tokens tokens, int count) {
-            if (keys[count] == null) {
-                keys[count] = new long[count];
-            }
-            for (int t = 0; t < count; t++) {
-                keys[count][t] = tokens.hash(t);
-            }
-            vectors.weights().table().rows(keys[count], rows);
-            return rows;
-        }
-    }
-
-    Content(Vocabulary vocabulary) {
-        this.vocabulary = vocabulary;
-        this.vectors = vocabulary.vectors;
+    /** Creates a content. Those of one thread can share the last two arguments, which must be made from the vectors. */
+    Content(SubwordVectors vectors, Subwords subwords, RowSum sum) {
+        this.vectors = vectors;
+        this.subwords = subwords;
+        this.sum = sum;
         this.vector = new float[vectors.size()];
     }
 
     /** Reads a unit. Unless {@code splitsWords}, a word without a vector of its own is not split into subwords. */
-    void read(Symbols symbols, boolean splitsWords) {
+    void read(Symbols symbols, ArticleEntries article, boolean splitsWords) {
         chars = symbols.chars;
         length = symbols.length;
         words = 0;
         lastStart = -1;
         Tokens tokens = symbols.tokens;
-        int count = Math.min(tokens.size(), MAX_TOKENS);
-        if (splitsWords) {
-            vocabulary.subwords.split(chars, tokens, 0, count, this);
+        int first = symbols.firstToken;
+        int end = Math.min(symbols.endToken, first + MAX_TOKENS);
+        if (!splitsWords) {
+            readWholeWords(symbols, article.table(), end);
+        } else if (symbols.sharesTokens()) {
+            subwords.split(article, Field.VECTOR_SUBWORDS, first, end, this);
         } else {
-            readWholeWords(tokens, count);
+            subwords.split(chars, tokens, first, end, this);
         }
         if (words == 0) { // a script without pretrained vectors
-            for (int t = 0; t < Math.min(count, MAX_WORDS); t++) {
-                addWord(tokens.start(t), tokens.end(t), 1);
+            for (int t = first; t < Math.min(end, first + MAX_WORDS); t++) {
+                addWord(symbols.stem(t, article.table()), tokens.start(t), 1);
             }
         }
         Arrays.fill(vector, 0);
-        vocabulary.sum.moveTo(vector, 0, 1);
+        sum.moveTo(vector, 0, 1);
         Cosines.normalize(vector);
         readSequence(symbols);
     }
 
-    private void readWholeWords(Tokens tokens, int count) {
-        long[] rows = vocabulary.rows(tokens, count);
-        for (int t = 0; t < count; t++) {
-            if (rows[t] >= 0) {
-                accept((int) rows[t], tokens.start(t), tokens.end(t));
-            } else if (tokens.kind(t) != TokenKind.NUMBER && words < MAX_WORDS) {
-                addWord(tokens.start(t), tokens.end(t), RARE_WORD);
+    private void readWholeWords(Symbols symbols, WordEntries table, int end) {
+        Tokens tokens = symbols.tokens;
+        table.use(Field.VECTOR, vectors);
+        for (int t = symbols.firstToken; t < end && words < MAX_WORDS; t++) {
+            int entry = symbols.entries[t];
+            if (table.get(entry, Field.VECTOR) == WordEntries.UNKNOWN) {
+                table.set(entry, Field.VECTOR, rowAndWeight(tokens.hash(t)));
+            }
+            long known = table.get(entry, Field.VECTOR);
+            float weight = Float.intBitsToFloat((int) known);
+            if (known == NO_VECTOR) {
+                if (tokens.kind(t) != TokenKind.NUMBER) {
+                    addWord(symbols.stem(t, table), tokens.start(t), RARE_WORD);
+                }
+            } else if (weight >= MIN_WEIGHT) {
+                addWord(symbols.stem(t, table), tokens.start(t), weight * weight);
+                sum.add((int) (known >>> Integer.SIZE) - 1);
             }
         }
+    }
+
+    /** Returns a word's row plus 1 in the high half and its weight in the low half, or {@link #NO_VECTOR}. */
+    private long rowAndWeight(long hash) {
+        int row = vectors.weights().table().row(hash);
+        int weight = Float.floatToRawIntBits(vectors.weights().weight(row));
+        return row < 0 ? NO_VECTOR : (row + 1L) << Integer.SIZE | Integer.toUnsignedLong(weight);
     }
 
     @Override
@@ -125,15 +124,15 @@ final class Content implements Subwords.Sink {
         }
         if (start == lastStart) {
             weights[words - 1] += weight * weight;
-            vocabulary.sum.add(row);
+            sum.add(row);
         } else if (words < MAX_WORDS) {
-            addWord(start, end, weight * weight);
-            vocabulary.sum.add(row);
+            addWord(Symbols.stem(chars, start, end), start, weight * weight);
+            sum.add(row);
         }
     }
 
-    private void addWord(int start, int end, float weight) {
-        stems[words] = Symbols.stem(chars, start, end);
+    private void addWord(long stem, int start, float weight) {
+        stems[words] = stem;
         weights[words] = weight;
         isName[words] = words > 0 && Chars.isUpper(chars[start]);
         words++;

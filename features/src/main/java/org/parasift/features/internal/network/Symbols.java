@@ -3,7 +3,11 @@ package org.parasift.features.internal.network;
 import static org.parasift.features.hash.FeatureKeys.mix;
 
 import java.util.Arrays;
+import org.parasift.features.text.ArticleEntries;
+import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.Chars;
+import org.parasift.features.text.WordEntries;
+import org.parasift.features.text.WordEntries.Field;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -22,35 +26,73 @@ final class Symbols {
     private static final int STEM = 5;
     private static final long MARK = 0x4D61726BL;
 
-    final Tokens tokens = new Tokens();
     final long[] keys = new long[HEAD + TAIL];
+    final long[] stems = new long[HEAD + TAIL];
     final int[] shapes = new int[HEAD + TAIL];
     final int[] starts = new int[HEAD + TAIL];
     final int[] ends = new int[HEAD + TAIL];
     private final int[] counts = new int['.' + 1];
+    private final Tokens ownTokens = new Tokens();
+    private final int[] ownEntries = new int[HEAD + TAIL];
     char[] chars = {};
     int size;
+
+    // The tokens that were read, which are a range of these, and the entry of each.
+    Tokens tokens = ownTokens;
+    int[] entries = ownEntries;
+    int firstToken;
+    int endToken;
 
     /** The unit's length, in which a character of Chinese, Japanese or Korean counts as several letters. */
     int length;
 
-    void read(char[] text, int start, int end) {
-        chars = text;
+    /** Reads a paragraph of an article. */
+    void read(ArticleEntries article, int paragraph) {
+        ArticleText text = article.text();
+        int start = text.start(paragraph);
+        int end = text.end(paragraph);
+        chars = text.chars();
         size = 0;
         length = end - start;
-        tokens.clear();
         Arrays.fill(counts, 0);
-        if (end - start <= HEAD + TAIL) {
-            readRange(start, end);
-        } else {
-            readRange(start, start + HEAD);
-            readRange(end - TAIL, end);
+        if (article.isStandard() && length <= HEAD + TAIL) {
+            tokens = text.tokens();
+            entries = article.entries();
+            firstToken = text.firstToken(paragraph);
+            endToken = text.endToken(paragraph);
+            addRange(start, end, firstToken, article.table());
+            return;
         }
+        tokens = ownTokens;
+        entries = ownEntries;
+        firstToken = 0;
+        tokens.clear();
+        if (length <= HEAD + TAIL) {
+            tokenize(start, end, article.table());
+        } else {
+            tokenize(start, start + HEAD, article.table());
+            tokenize(end - TAIL, end, article.table());
+        }
+    }
+
+    /** Returns whether the tokens are those of the article. */
+    @SuppressWarnings("ReferenceEquality") // buffers have no other equality
+    boolean sharesTokens() {
+        return tokens != ownTokens;
     }
 
     /** Returns the key of the first letters of a word, which most of its inflections share. */
     static long stem(char[] chars, int start, int end) {
         return Tokenizer.hash(chars, start, Math.min(end, start + STEM));
+    }
+
+    /** Returns the stem of a token, which its entry keeps. */
+    long stem(int token, WordEntries table) {
+        int entry = entries[token];
+        if (table.get(entry, Field.STEM) == WordEntries.UNKNOWN) {
+            table.set(entry, Field.STEM, stem(chars, tokens.start(token), tokens.end(token)));
+        }
+        return table.get(entry, Field.STEM);
     }
 
     /** Returns how many symbols have the shape of a token, or are a mark up to the full stop in ASCII. */
@@ -62,12 +104,22 @@ final class Symbols {
         return shapes[symbol] < NUMBER && ends[symbol] - starts[symbol] > STEM;
     }
 
-    private void readRange(int start, int end) {
+    private void tokenize(int start, int end, WordEntries table) {
         int first = tokens.size();
         Tokenizer.standard().tokenize(chars, start, end, tokens);
+        endToken = tokens.size();
+        for (int t = first; t < endToken; t++) {
+            entries[t] = table.find(tokens.hash(t));
+        }
+        addRange(start, end, first, table);
+    }
+
+    /** Adds the tokens from {@code first} on, and the marks around them. */
+    private void addRange(int start, int end, int first, WordEntries table) {
         int at = start;
-        for (int t = first; t < tokens.size(); t++) {
+        for (int t = first; t < endToken; t++) {
             addMarks(at, tokens.start(t));
+            stems[size] = stem(t, table);
             addToken(t);
             at = tokens.end(t);
         }

@@ -2,6 +2,8 @@ package org.parasift.features.internal.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.parasift.features.Page;
+import org.parasift.features.Subwords;
 
 /**
  * Encodes consecutive units: call {@link #clear}, {@link #add} each, and {@link #finish}. The work and memory per unit are
@@ -18,7 +20,8 @@ public final class TextEncoder {
     private static final int OPENING = 2;
 
     private final SubwordVectors vectors;
-    private final Content.Vocabulary vocabulary;
+    private final Subwords subwords;
+    private final RowSum vectorSum;
     private final Symbols symbols = new Symbols();
     private final Positions positions = new Positions();
     private final SharedWords sharedWords = new SharedWords();
@@ -30,7 +33,8 @@ public final class TextEncoder {
 
     public TextEncoder(SubwordVectors vectors) {
         this.vectors = vectors;
-        this.vocabulary = new Content.Vocabulary(vectors);
+        this.subwords = new Subwords(vectors.weights().table(), true);
+        this.vectorSum = new RowSum(vectors.vectors());
         this.similarities = new Similarities(vectors.size());
     }
 
@@ -40,19 +44,19 @@ public final class TextEncoder {
         size = 0;
     }
 
-    /** Appends a unit of normalized text. The caller sets the inputs for its syntax and its place in a line. */
-    public EncodedUnit add(char[] chars, int start, int end) {
+    /** Appends a paragraph as a unit. The caller sets the inputs for its syntax and its place in a line. */
+    public EncodedUnit add(Page page, int paragraph) {
         if (size == units.size()) {
             units.add(new EncodedUnit(vectors.size()));
-            contents.add(new Content(vocabulary));
+            contents.add(new Content(vectors, subwords, vectorSum));
         }
         EncodedUnit unit = units.get(size);
         Content content = contents.get(size++);
         unit.clear();
         unit.set(Input.LAYOUT_OTHER_LANGUAGE, otherLanguage);
-        symbols.read(chars, start, end);
+        symbols.read(page.entries(), paragraph);
         UnitWording.encode(symbols, unit);
-        content.read(symbols, otherLanguage);
+        content.read(symbols, page.entries(), otherLanguage);
         for (int d = 0; d < content.vector.length; d++) {
             unit.numbers()[Input.COUNT + d] = VECTOR_SCALE * content.vector[d];
         }

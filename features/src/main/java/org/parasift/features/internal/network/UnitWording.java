@@ -40,7 +40,7 @@ final class UnitWording {
             long word = mix(WORD, symbols.keys[i]);
             unit.add(word, start, end);
             if (symbols.hasLongerThanStem(i)) {
-                unit.add(mix(STEM, Symbols.stem(symbols.chars, start, end)), start, end);
+                unit.add(mix(STEM, symbols.stems[i]), start, end);
             }
             if (i + 1 < to) {
                 unit.add(mix(word, symbols.keys[i + 1]), start, symbols.ends[i + 1]);

@@ -2,11 +2,18 @@ package org.parasift.features.internal.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.Idf;
+import org.parasift.features.Page;
 import org.parasift.features.Subwords;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+import org.parasift.token.Tailoring;
+import org.parasift.token.Tokenizer;
 
 class TextEncoderTest {
     private static final List<String> PARTS =
@@ -25,9 +32,19 @@ class TextEncoderTest {
     }
 
     private static TextEncoder encode(TextEncoder encoder, boolean otherLanguage, String... units) {
+        return encode(encoder, new Page(), Tokenizer.standard(), otherLanguage, units);
+    }
+
+    private static TextEncoder encode(
+            TextEncoder encoder, Page page, Tokenizer tokenizer, boolean otherLanguage, String... units) {
+        List<Paragraph> paragraphs = new ArrayList<>();
+        for (int i = 0, start = 0; i < units.length; start += units[i++].length() + 1) {
+            paragraphs.add(new Paragraph(i, 0, start, start + units[i].length()));
+        }
+        page.open(new Article("", String.join("\n", units), paragraphs), tokenizer);
         encoder.clear(otherLanguage);
-        for (String unit : units) {
-            encoder.add(unit.toCharArray(), 0, unit.length());
+        for (int i = 0; i < units.length; i++) {
+            encoder.add(page, i);
         }
         encoder.finish(Long.MAX_VALUE);
         return encoder;
@@ -36,7 +53,7 @@ class TextEncoderTest {
     private static String[] randomText(Random random) {
         String[] units = new String[1 + random.nextInt(1 << random.nextInt(9))];
         for (int i = 0; i < units.length; i++) {
-            StringBuilder unit = new StringBuilder();
+            StringBuilder unit = new StringBuilder(PARTS.get(random.nextInt(PARTS.size())));
             int kinds = 1 + random.nextInt(PARTS.size());
             for (int left = random.nextInt(1 << random.nextInt(13)); left > 0; left--) {
                 unit.append(PARTS.get(random.nextInt(kinds)));
@@ -49,10 +66,13 @@ class TextEncoderTest {
     @Test
     void everyInputIsBoundedAndIndependentOfEarlierTexts() {
         TextEncoder reused = encoder();
+        Page page = new Page();
         for (int seed = 0; seed < 40; seed++) {
             String[] text = randomText(new Random(seed));
-            encode(reused, seed % 2 == 0, text);
-            TextEncoder fresh = encode(encoder(), seed % 2 == 0, text);
+            encode(reused, page, Tokenizer.standard(), seed % 2 == 0, text);
+            // The encoder cannot use the tokens of this tokenizer, and finds its own.
+            Tokenizer tailored = Tokenizer.with(Set.of(Tailoring.HYPHEN));
+            TextEncoder fresh = encode(encoder(), new Page(), tailored, seed % 2 == 0, text);
             for (int i = 0; i < text.length; i++) {
                 float[] numbers = reused.unit(i).numbers();
                 assertThat(numbers).as("seed %d", seed).isEqualTo(fresh.unit(i).numbers());

@@ -1,0 +1,97 @@
+package org.parasift.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.parasift.features.text.ArticleText;
+import org.parasift.features.text.WordEntries.Field;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.token.Tokenizer;
+
+/** What a page remembers about words never changes a result. */
+class WordEntriesTest {
+    /** Includes words that have the same hash but not the same stem or kind. */
+    private static final List<String> WORDS = List.of(
+            "Border", "border", "borders", "Iraq's", "Iraqʼs", "Iraq’s", "EU", "the", "3'3", "3ʼ3", "国", "境", "국경",
+            ".\n");
+
+    private static final List<Subwords> VOCABULARIES =
+            List.of(vocabulary("▁border", "s", "▁iraq", "国境", "▁3"), vocabulary("▁bord", "er", "ers", "国", "▁국"));
+
+    private static Subwords vocabulary(String... entries) {
+        return new Subwords(
+                KeyTable.of(Stream.of(entries).mapToLong(Subwords::key).toArray()), true);
+    }
+
+    private static Page open(Page page, String text) {
+        page.open(ParagraphSplitter.split("", text), Tokenizer.standard());
+        return page;
+    }
+
+    /** Every tenth text has so many new words that the table is emptied after it. */
+    private static String text(int seed) {
+        Random random = new Random(seed);
+        String known = random.ints(40, 0, WORDS.size())
+                .mapToObj(word -> WORDS.get(word) + (random.nextInt(5) == 0 ? "" : " "))
+                .collect(Collectors.joining());
+        return known
+                + IntStream.range(0, seed % 10 == 9 ? 2_000 * seed : 0)
+                        .mapToObj(word -> " w" + word)
+                        .collect(Collectors.joining());
+    }
+
+    private static Map<Long, Float> values(FeatureVector vector) {
+        Map<Long, Float> values = new LinkedHashMap<>();
+        IntStream.range(0, vector.size()).forEach(i -> values.put(vector.key(i), vector.value(i)));
+        return values;
+    }
+
+    @Test
+    void aReusedPageGivesTheSameTopicWordsAsANewOne() {
+        Page reused = new Page();
+        ArticleWords words = new ArticleWords();
+        List<Idf> idfs = Stream.of("border Iraq", "EU Iraqʼs border")
+                .map(text -> values(words.count(open(new Page(), text), "")).keySet())
+                .map(keys -> keys.stream().mapToLong(Long::longValue).toArray())
+                .map(keys ->
+                        Idf.learned(keys, IntStream.rangeClosed(1, keys.length).toArray(), 9))
+                .toList();
+        for (int seed = 0; seed < 50; seed++) {
+            Idf idf = idfs.get(seed / 3 % 2);
+            Map<Long, Float> expected = values(new ArticleWords().weigh(open(new Page(), text(seed)), "Borders", idf));
+            assertThat(values(words.weigh(open(reused, text(seed)), "Borders", idf)))
+                    .as("seed %d", seed)
+                    .isNotEmpty()
+                    .containsExactlyEntriesOf(expected);
+        }
+    }
+
+    @Test
+    void rememberedSubwordsAreThoseOfASearch() {
+        Page page = new Page();
+        for (int seed = 0; seed < 50; seed++) {
+            Subwords vocabulary = VOCABULARIES.get(seed / 3 % 2);
+            ArticleText text = open(page, text(seed)).text();
+            int end = text.tokens().size();
+            List<String> expected = new ArrayList<>();
+            List<String> actual = new ArrayList<>();
+            vocabulary.split(
+                    text.chars(), text.tokens(), 0, end, (row, from, to) -> expected.add(row + " " + from + " " + to));
+            vocabulary.split(
+                    page.entries(),
+                    Field.TOPIC_SUBWORDS,
+                    0,
+                    end,
+                    (row, from, to) -> actual.add(row + " " + from + " " + to));
+            assertThat(actual).as("seed %d", seed).isNotEmpty().isEqualTo(expected);
+        }
+    }
+}
