@@ -45,6 +45,8 @@ class ModelBenchmarksTest {
         assertThat(BenchmarkMethods.of(BuiltInBench.class))
                 .containsExactlyInAnyOrder("parasift", "parasiftVerdicts", "parasiftColumns");
         assertThat(BenchmarkMethods.of(CleanBench.class)).containsExactly("parasift");
+        assertThat(BenchmarkMethods.of(NetworkBench.class))
+                .containsExactlyInAnyOrder("tokenizer", "parasiftEncoder", "parasiftEmbeddings", "parasiftForwardPass");
         assertThat(BenchmarkMethods.of(TreesBench.class))
                 .containsExactlyInAnyOrder("parasift", "completeTrees", "nodeByNode");
         assertThat(BenchmarkMethods.of(SaveBench.class)).containsExactlyInAnyOrder("parasift", "tribuo");
@@ -133,6 +135,32 @@ class ModelBenchmarksTest {
         assertThat(BenchmarkMethods.call(new CleanBench(), "parasift", new Counters()))
                 .isPositive()
                 .isEqualTo(kept);
+    }
+
+    @Test
+    void theStepsOfTheNetworkFindAboutTheSpamThatTheClassifierFinds() {
+        List<Verdict> verdicts = NewsText.articles().stream()
+                .flatMap(article -> ParagraphClassifier.builtIn().anyTopic().classify(article).stream())
+                .toList();
+        long spam =
+                verdicts.stream().filter(line -> line.label().equals("spam")).count();
+        long tokens = NewsText.articles().stream()
+                .mapToLong(
+                        article -> Tokenizer.standard().tokenize(article.text()).size())
+                .sum();
+        NetworkBench bench = new NetworkBench();
+        Counters work = new Counters();
+        assertThat(BenchmarkMethods.call(bench, "parasiftForwardPass", work))
+                .as("without the layout step and the rules")
+                .isPositive()
+                .isCloseTo(spam, within(verdicts.size() / 20L));
+        assertThat(work.items).isEqualTo(verdicts.size());
+        assertThat(BenchmarkMethods.call(bench, "tokenizer", new Counters())).isEqualTo(tokens);
+        assertThat(BenchmarkMethods.call(bench, "parasiftEncoder", new Counters()))
+                .as("words, pairs and stems")
+                .isBetween(2 * tokens, 6 * tokens);
+        assertThat(BenchmarkMethods.call(bench, "parasiftEmbeddings", new Counters()))
+                .isStrictlyBetween(0L, work.items);
     }
 
     @Test

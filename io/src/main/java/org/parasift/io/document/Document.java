@@ -165,7 +165,11 @@ public sealed interface Document {
 
         /** {@return the record's <code>title</code> or <code>headline</code> field, which may be nested, or an empty string} */
         public String title() {
-            return Title.of(siteFields());
+            Optional<JsonNode> json = origin.json().map(JsonObject::metadata);
+            Map<String, String> members = members(json);
+            // No nested field outranks this one, and collecting them takes longer than parsing the record.
+            boolean hasTitle = !members.getOrDefault("title", "").isBlank();
+            return Title.of(hasTitle ? members : siteFields(json, members));
         }
 
         /**
@@ -212,7 +216,10 @@ public sealed interface Document {
         /** Returns the members, and the nested fields that describe the article. */
         private Map<String, String> siteFields() {
             Optional<JsonNode> json = origin.json().map(JsonObject::metadata);
-            Map<String, String> members = members(json);
+            return siteFields(json, members(json));
+        }
+
+        private Map<String, String> siteFields(Optional<JsonNode> json, Map<String, String> members) {
             Map<String, String> fields = new LinkedHashMap<>(members);
             origin.json().ifPresent(object -> NestedFields.add(json.orElseThrow(), object.path(), fields));
             NestedFields.addRow(members, textName(), fields);

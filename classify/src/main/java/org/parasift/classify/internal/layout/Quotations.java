@@ -40,8 +40,8 @@ final class Quotations {
     }
 
     private static boolean hasOtherMarks(String text) {
-        for (int i = 0; i < OTHER_MARKS.length(); i++) {
-            if (text.indexOf(OTHER_MARKS.charAt(i)) >= 0) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) >= '«' && OTHER_MARKS.indexOf(text.charAt(at)) >= 0) {
                 return true;
             }
         }

@@ -9,6 +9,8 @@ import org.parasift.features.text.Buffers;
  * factors, which are half of those after a ReLU, are skipped.
  */
 public final class RowProducts {
+    private static final int ROWS_AT_ONCE = 4;
+
     private int[] used = {};
     private float[] factors = {};
 
@@ -16,8 +18,8 @@ public final class RowProducts {
 
     /** Adds {@code vector[i] * rows[i]} to the first {@code width} values of an array, for each i below {@code count}. */
     public void add(float[] vector, float[][] rows, int count, float[] into, int width) {
-        used = Buffers.fit(used, count + 1);
-        factors = Buffers.fit(factors, count + 1);
+        used = Buffers.fit(used, count + ROWS_AT_ONCE);
+        factors = Buffers.fit(factors, count + ROWS_AT_ONCE);
         int size = 0;
         for (int i = 0; i < count; i++) {
             used[size] = i;
@@ -25,18 +27,27 @@ public final class RowProducts {
             // Adds 1 unless the factor is zero. A branch would be mispredicted half of the time.
             size += -(Float.floatToRawIntBits(vector[i]) & Integer.MAX_VALUE) >>> 31;
         }
-        used[size] = 0;
-        factors[size] = 0;
-        for (int i = 0; i < size; i += 2) {
-            addTwo(factors[i], rows[used[i]], factors[i + 1], rows[used[i + 1]], into, width);
+        for (int i = size; i < size + ROWS_AT_ONCE; i++) {
+            used[i] = 0;
+            factors[i] = 0;
+        }
+        for (int i = 0; i < size; i += ROWS_AT_ONCE) {
+            addFour(i, rows, into, width);
         }
     }
 
-    /** Four or eight rows per loop are slower on JDK 17 with AVX2. */
-    private static void addTwo(
-            float first, float[] firstRow, float second, float[] secondRow, float[] into, int width) {
+    /** Adds the rows in pairs. Trained weights depend on the order of these additions. */
+    private void addFour(int first, float[][] rows, float[] into, int width) {
+        float a = factors[first];
+        float b = factors[first + 1];
+        float c = factors[first + 2];
+        float d = factors[first + 3];
+        float[] rowA = rows[used[first]];
+        float[] rowB = rows[used[first + 1]];
+        float[] rowC = rows[used[first + 2]];
+        float[] rowD = rows[used[first + 3]];
         for (int j = 0; j < width; j++) {
-            into[j] += first * firstRow[j] + second * secondRow[j];
+            into[j] = (into[j] + (a * rowA[j] + b * rowB[j])) + (c * rowC[j] + d * rowD[j]);
         }
     }
 }

@@ -24,6 +24,9 @@ public final class TemplateIndex {
 
     /** Indexes the templates that drop or keep, and throws {@link IllegalArgumentException} if one can match nothing. */
     public TemplateIndex(List<Template> all) {
+        if (all.isEmpty()) {
+            return; // the keys need a tokenizer of their own, whose tables would delay every start
+        }
         TemplateKeys keys = new TemplateKeys();
         for (Template template : all) {
             if (template.action() != Action.AUTO) {

@@ -8,11 +8,13 @@ import org.parasift.text.Paragraph;
 public final class VisibleWords {
     private final String source;
     private final Markdown markdown;
+    private final boolean hasSyntax;
 
     /** Reads an article. Plain text is its own rendering. */
     public VisibleWords(Article article) {
         source = article.text();
         markdown = Markdown.read(source);
+        hasSyntax = markdown.nextSyntax(0) >= 0;
     }
 
     /** Returns the visible text of a line. */
@@ -22,7 +24,7 @@ public final class VisibleWords {
 
     /** Returns the visible text of a range, or its source if none of it is visible. */
     public String of(int start, int end) {
-        int first = start;
+        int first = hasSyntax ? start : end;
         while (first < end && !markdown.isSyntax(first)) {
             first++;
         }

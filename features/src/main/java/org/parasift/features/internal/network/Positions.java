@@ -44,8 +44,12 @@ final class Positions {
     }
 
     private void addRepetitions(List<Content> contents, List<EncodedUnit> units, int size) {
-        identities.clear(size);
-        trigrams.clear(32 * size);
+        int count = 0;
+        for (int i = 0; i < size; i++) {
+            count += contents.get(i).trigramCount;
+        }
+        identities.clear(size + 1);
+        trigrams.clear(count + 1);
         copies = Buffers.zeroed(copies, size);
         for (int i = 0; i < size; i++) {
             Content content = contents.get(i);

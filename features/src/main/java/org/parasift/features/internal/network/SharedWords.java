@@ -58,6 +58,7 @@ final class SharedWords {
 
     private void compare(int i, Content content, EncodedUnit unit, int openingEnd) {
         float[] numbers = unit.numbers();
+        int own = content.isProse() ? 1 : 0;
         float total = 0;
         for (int w = 0; w < content.words; w++) {
             int stem = content.stemNumbers[w];
@@ -65,33 +66,39 @@ final class SharedWords {
                 continue;
             }
             float weight = content.weights[w];
-            int otherProse = proseUnits[stem] - (content.isProse() ? 1 : 0);
-            boolean farBefore = firstUnit[stem] < i - NEAR;
-            boolean farAfter = lastUnit[stem] > i + NEAR;
+            int first = firstUnit[stem];
+            int inProse = less(own, proseUnits[stem]);
+            int farBefore = less(first, i - NEAR);
+            int farAfter = less(i + NEAR, lastUnit[stem]);
             total += weight;
-            add(numbers, Input.COHESION_ANYWHERE, firstUnit[stem] != lastUnit[stem], weight);
-            add(numbers, Input.COHESION_IN_PROSE, otherProse > 0, weight);
-            add(numbers, Input.COHESION_OFTEN_IN_PROSE, otherProse > 2, weight);
-            add(numbers, Input.COHESION_BEFORE, firstUnit[stem] < i, weight);
-            add(numbers, Input.COHESION_PREVIOUS, i > 0 && visitedBy[stem] == i, weight);
-            add(numbers, Input.COHESION_NEXT, inNext[stem] == i + 1, weight);
-            add(numbers, Input.COHESION_DISTANT, farBefore || farAfter, weight);
+            add(numbers, Input.COHESION_ANYWHERE, less(first, lastUnit[stem]), weight);
+            add(numbers, Input.COHESION_IN_PROSE, inProse, weight);
+            add(numbers, Input.COHESION_OFTEN_IN_PROSE, less(own + 2, proseUnits[stem]), weight);
+            add(numbers, Input.COHESION_BEFORE, less(first, i), weight);
+            add(numbers, Input.COHESION_PREVIOUS, less(0, i) & less(i - 1, visitedBy[stem]), weight);
+            add(numbers, Input.COHESION_NEXT, less(i, inNext[stem]), weight);
+            add(numbers, Input.COHESION_DISTANT, farBefore | farAfter, weight);
             add(numbers, Input.COHESION_DISTANT_BEFORE, farBefore, weight);
             add(numbers, Input.COHESION_DISTANT_AFTER, farAfter, weight);
-            add(numbers, Input.COHESION_OPENING, firstUnit[stem] < openingEnd, weight);
+            add(numbers, Input.COHESION_OPENING, less(first, openingEnd), weight);
             if (content.isName[w]) {
-                numbers[(otherProse > 0 ? Input.COHESION_SHARED_NAMES : Input.COHESION_OWN_NAMES).ordinal()]++;
-                numbers[
-                        (farBefore || farAfter ? Input.COHESION_DISTANT_NAMES : Input.COHESION_LOCAL_NAMES)
-                                .ordinal()]++;
+                add(numbers, Input.COHESION_SHARED_NAMES, inProse, 1);
+                add(numbers, Input.COHESION_OWN_NAMES, 1 - inProse, 1);
+                add(numbers, Input.COHESION_DISTANT_NAMES, farBefore | farAfter, 1);
+                add(numbers, Input.COHESION_LOCAL_NAMES, 1 - (farBefore | farAfter), 1);
             }
             visitedBy[stem] = i + 1;
         }
         scale(numbers, total);
     }
 
-    private static void add(float[] numbers, Input input, boolean applies, float weight) {
-        numbers[input.ordinal()] += applies ? weight : 0;
+    /** Returns 1 if the first number is less, and otherwise 0. Branches on these comparisons would be mispredicted. */
+    private static int less(int first, int second) {
+        return (first - second) >>> 31;
+    }
+
+    private static void add(float[] numbers, Input input, int times, float weight) {
+        numbers[input.ordinal()] += times * weight;
     }
 
     /** Converts the sums of weights to fractions, and bounds the counts of names. */

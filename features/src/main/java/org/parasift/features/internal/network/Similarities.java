@@ -17,9 +17,10 @@ final class Similarities {
     private final float[] none;
 
     /** Row i has the weighted sum of the vectors before unit i. */
-    private float[] sums = {};
+    private float[][] sums = {};
 
     private float[] distant = {};
+    private float[] nearest = {};
 
     Similarities(int dimensions) {
         this.dimensions = dimensions;
@@ -29,6 +30,7 @@ final class Similarities {
 
     void encode(List<Content> contents, List<EncodedUnit> units, int size, int openingEnd) {
         accumulate(contents, size);
+        findNearest(contents, size);
         distant = Buffers.fit(distant, size);
         int prose = 0;
         for (int i = 0; i < size; i++) {
@@ -47,7 +49,7 @@ final class Similarities {
             unit.set(Input.MEANING_FIRST, Cosines.dot(own, i > 0 ? contents.get(0).vector : none));
             unit.set(Input.MEANING_PREVIOUS, Cosines.dot(own, i > 0 ? contents.get(i - 1).vector : none));
             unit.set(Input.MEANING_NEXT, Cosines.dot(own, i + 1 < size ? contents.get(i + 1).vector : none));
-            unit.set(Input.MEANING_NEAREST, nearest(contents, i, size));
+            unit.set(Input.MEANING_NEAREST, nearest[i]);
             if (contents.get(i).isProse()) {
                 distant[prose++] = toDistant;
             }
@@ -61,33 +63,43 @@ final class Similarities {
     }
 
     private void accumulate(List<Content> contents, int size) {
-        sums = Buffers.fit(sums, (size + 1) * dimensions);
-        Arrays.fill(sums, 0, dimensions, 0);
+        if (sums.length <= size) {
+            sums = new float[Math.max(size + 1, 2 * sums.length)][dimensions];
+        }
         for (int i = 0; i < size; i++) {
             Content content = contents.get(i);
             float weight = Math.min(content.length, FULL_WEIGHT) / (float) FULL_WEIGHT;
+            float[] before = sums[i];
+            float[] after = sums[i + 1];
             for (int d = 0; d < dimensions; d++) {
-                sums[(i + 1) * dimensions + d] = sums[i * dimensions + d] + weight * content.vector[d];
+                after[d] = before[d] + weight * content.vector[d];
             }
         }
     }
 
     /** Compares a vector with the sum of two ranges of units. */
     private float cosine(float[] own, int from, int to, int secondFrom, int secondTo) {
+        float[] start = sums[from];
+        float[] end = sums[to];
+        float[] secondStart = sums[secondFrom];
+        float[] secondEnd = sums[secondTo];
         for (int d = 0; d < dimensions; d++) {
-            other[d] = (sums[to * dimensions + d] - sums[from * dimensions + d])
-                    + (sums[secondTo * dimensions + d] - sums[secondFrom * dimensions + d]);
+            other[d] = (end[d] - start[d]) + (secondEnd[d] - secondStart[d]);
         }
         return (float) (Cosines.dot(own, other) / Cosines.length(other));
     }
 
-    private static float nearest(List<Content> contents, int i, int size) {
-        float greatest = 0;
-        for (int j = Math.max(0, i - NEAREST_RANGE); j < Math.min(size, i + NEAREST_RANGE + 1); j++) {
-            if (Math.abs(i - j) > SharedWords.NEAR && contents.get(j).isProse()) {
-                greatest = Math.max(greatest, Cosines.dot(contents.get(i).vector, contents.get(j).vector));
+    /** Finds each unit's greatest similarity to a unit of prose in its surroundings. Each pair is compared once. */
+    private void findNearest(List<Content> contents, int size) {
+        nearest = Buffers.zeroed(nearest, size);
+        for (int i = 0; i < size; i++) {
+            Content first = contents.get(i);
+            for (int j = i + SharedWords.NEAR + 1; j < Math.min(size, i + NEAREST_RANGE + 1); j++) {
+                Content second = contents.get(j);
+                float similarity = Cosines.dot(first.vector, second.vector);
+                nearest[i] = Math.max(nearest[i], second.isProse() ? similarity : 0);
+                nearest[j] = Math.max(nearest[j], first.isProse() ? similarity : 0);
             }
         }
-        return greatest;
     }
 }
