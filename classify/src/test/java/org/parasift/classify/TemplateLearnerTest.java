@@ -173,6 +173,30 @@ class TemplateLearnerTest {
     }
 
     @Test
+    void theCommasBetweenTagsGoButNotThoseOfABrokenSentence() throws IOException {
+        List<List<String>> stories = Briefs.stories(12, "Ukrain|Russia");
+        stories.forEach(
+                story -> story.addAll(List.of("Share this article", "Tags:", "Ukraine", ",", "Europe", "Subscribe")));
+        SiteTemplates templates = learn(stories);
+        assertThat(templates.list())
+                .extracting(Template::line, Template::action, Template::minScore)
+                .contains(tuple(",", Template.Action.DROP, 0.1));
+        String broken = String.join("\n", stories.get(0).subList(0, 3))
+                + "\nThe plan was drafted by the\nEuropean Commission\n,\nwhich wants the talks to resume.\n";
+        ArticleCleaner cleaner =
+                ArticleCleaner.builtIn().anyTopic().withTemplates(templates).forSite(() -> SITE);
+        assertThat(cleaner.clean(broken).text()).isEqualTo(broken);
+    }
+
+    @Test
+    void aReadingTimeAboveTheStoryGoes() throws IOException {
+        assertThat(dropped(with(Briefs.stories(12, "."), 12, 0, i -> (2 + i) + " min read")))
+                .singleElement()
+                .asString()
+                .endsWith(" min read");
+    }
+
+    @Test
     void aFooterGoesAlthoughItsDateChanges() throws IOException {
         IntFunction<String> notice =
                 i -> "This page was last updated by our editors on " + (i + 1) + " May 2024 at 9:" + (10 + i) + ".";

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.template;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.parasift.classify.Template.Match;
+import org.parasift.features.text.Chars;
 import org.parasift.token.Tailoring;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
@@ -26,6 +27,9 @@ public final class TemplateKeys {
     /** Longer lines match only by their words. */
     private static final int MAX_LOOSE_CHARS = 400;
 
+    /** A longer line without words is a rule or the border of a table. */
+    private static final int MAX_PUNCTUATION_CHARS = 3;
+
     /** The most words between the numbers of a date: 3 de marzo de 2024. */
     private static final int MAX_DATE_WORDS = 3;
 
@@ -42,6 +46,7 @@ public final class TemplateKeys {
     private final Tokens tokens = new Tokens();
     private final boolean[] variable = new boolean[MAX_LOOSE_CHARS];
     private String text = "";
+    private int start;
     private int length;
 
     /** Opens a line. */
@@ -52,6 +57,7 @@ public final class TemplateKeys {
     /** Opens a line, given as a range of a text. */
     public void open(String newText, int start, int end) {
         text = newText;
+        this.start = start;
         length = end - start;
         tokens.clear();
         TOKENIZER.tokenize(text, start, end, tokens);
@@ -59,6 +65,9 @@ public final class TemplateKeys {
 
     /** Returns the key of the open line, or {@link #NONE}. */
     public long key(Match match) {
+        if (tokens.size() == 0) {
+            return match == Match.WORDS && length <= MAX_PUNCTUATION_CHARS ? punctuation() : NONE;
+        }
         if (!hasWordOrDate() || (match != Match.WORDS && length > MAX_LOOSE_CHARS)) {
             return NONE;
         }
@@ -80,6 +89,15 @@ public final class TemplateKeys {
         return mixed ^ (mixed >>> 32);
     }
 
+    /** Hashes a line without tokens, such as the comma between two tags, ignoring its spaces. */
+    private long punctuation() {
+        long key = NONE;
+        for (int at = start; at < start + length; at++) {
+            key = Chars.isSpace(text.charAt(at)) ? key : mix(key + 1, text.charAt(at));
+        }
+        return key;
+    }
+
     /** Since all numbers count as equal, a line of nothing else would match every cell of a table. */
     private boolean hasWordOrDate() {
         for (int i = 0; i < tokens.size(); i++) {
@@ -87,11 +105,10 @@ public final class TemplateKeys {
                 return true;
             }
         }
-        return tokens.size() > 0
-                && NUMERIC_DATE
-                        .matcher(text)
-                        .region(tokens.start(0), tokens.end(tokens.size() - 1))
-                        .lookingAt();
+        return NUMERIC_DATE
+                .matcher(text)
+                .region(tokens.start(0), tokens.end(tokens.size() - 1))
+                .lookingAt();
     }
 
     /** Hashes the first tokens, with each run of numbers as one placeholder. */

@@ -6,6 +6,7 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.template.Observation.Place;
+import org.parasift.token.Tokenizer;
 
 /**
  * Decides whether a recurring line is boilerplate. Recurring lowers the spam probability from which a line is dropped,
@@ -47,7 +48,7 @@ final class TemplateRule {
 
     /** Returns the template for a line, given the thresholds of the model that scored it. */
     static Template decide(Candidate line, Optional<TemplateThresholds> thresholds) {
-        boolean isProtected = isProtected(line);
+        boolean isProtected = isProtected(line, thresholds);
         double probability = isProtected ? line.score() : shifted(line.score(), threshold(line, thresholds));
         double rounded = Math.floor(DECIMALS * probability) / DECIMALS;
         LineCounts counts = line.counts();
@@ -59,11 +60,11 @@ final class TemplateRule {
                 counts.articles(),
                 counts.site().articles(),
                 rounded,
-                0);
+                isPunctuation(line) ? MIN_PATTERN_SCORE : 0);
     }
 
     /** Tests for the kinds of story text that recur. No template drops them. */
-    private static boolean isProtected(Candidate line) {
+    private static boolean isProtected(Candidate line, Optional<TemplateThresholds> thresholds) {
         if (line.place() == Place.PROMPT
                 || line.place() == Place.TABLE
                 || (isInFewStories(line.counts()) && line.isInCopies())) {
@@ -72,7 +73,15 @@ final class TemplateRule {
         if (line.counts().match() != Match.WORDS) {
             return line.lowestScore() < MIN_PATTERN_SCORE;
         }
-        return line.isHeadline() || (line.figuresVary() && line.place() != Place.DETACHED);
+        // Above the story, changing figures may also be a time stamp or a reading time, which the model recognizes.
+        boolean isHeader = line.place() == Place.OPENING
+                && thresholds.filter(own -> line.score() >= own.inside()).isPresent();
+        return line.isHeadline() || (line.figuresVary() && line.place() != Place.DETACHED && !isHeader);
+    }
+
+    /** The same mark may also end a broken sentence or fill a cell, so each occurrence must look like boilerplate. */
+    private static boolean isPunctuation(Candidate line) {
+        return Tokenizer.standard().tokenize(line.line()).isEmpty();
     }
 
     /** If the typical score of a line in a series is just below the drop threshold, some articles would lose it by chance. */
@@ -85,8 +94,13 @@ final class TemplateRule {
     private static double threshold(Candidate line, Optional<TemplateThresholds> thresholds) {
         boolean isPattern = line.counts().match() != Match.WORDS || line.figuresVary();
         return thresholds
-                .map(own -> isPattern ? own.inside() : thresholdOfPlace(line, own))
+                .map(own -> isPattern ? thresholdNearStory(line, own) : thresholdOfPlace(line, own))
                 .orElseGet(() -> Math.max(legacyThreshold(line), isPattern ? PATTERN_THRESHOLD : 0));
+    }
+
+    private static double thresholdNearStory(Candidate line, TemplateThresholds thresholds) {
+        boolean followsStory = line.overlap() < RELATED_OVERLAP && line.place() == Place.CLOSING;
+        return followsStory ? thresholds.edge() : thresholds.inside();
     }
 
     private static double thresholdOfPlace(Candidate line, TemplateThresholds thresholds) {
@@ -97,7 +111,10 @@ final class TemplateRule {
         boolean isNotice = !related
                 && isInFraction(line.counts(), FREQUENT_FRACTION)
                 && line.counts().maxLength() >= LONG_CHARS;
-        return isNotice || line.place() == Place.DETACHED ? thresholds.outside() : thresholds.inside();
+        if (isNotice || line.place() == Place.DETACHED) {
+            return thresholds.outside();
+        }
+        return thresholdNearStory(line, thresholds);
     }
 
     /** Returns the threshold for a model that stores none. */

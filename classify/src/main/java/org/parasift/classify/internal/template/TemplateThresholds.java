@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param footer for a line that ends most stories of its site
  * @param outside for a line that is apart from the story, or is frequent, long and about something else
- * @param inside for any other line, and for a pattern, which also matches lines that were not observed
+ * @param inside for any other line and for a pattern, which also matches lines that were not observed, unless it has the
+ *     {@link #edge} threshold
  */
 public record TemplateThresholds(double footer, double outside, double inside) {
     /** The key in a model's manifest. */
@@ -34,6 +35,11 @@ public record TemplateThresholds(double footer, double outside, double inside) {
             throw new IllegalArgumentException(KEY + " '" + entry + "' (expected three numbers from 0 to 1)");
         }
         return new TemplateThresholds(values[0], values[1], values[2]);
+    }
+
+    /** Returns the threshold for a line that follows the story and is about something else, which lies between two others. */
+    double edge() {
+        return (outside + inside) / 2;
     }
 
     /** Returns the manifest entry's value. */

@@ -26,7 +26,9 @@ class TemplateRuleTest {
         "DETACHED, 0.01, AUTO, AUTO",
         "DETACHED, 0.05, DROP, AUTO",
         "INSIDE,   0.45, DROP, AUTO",
-        "CLOSING,  0.3,  AUTO, DROP",
+        "CLOSING,  0.15, AUTO, AUTO",
+        "CLOSING,  0.23, DROP, AUTO",
+        "OPENING,  0.3,  AUTO, AUTO",
         "PROMPT,   0.1,  AUTO, AUTO",
         "PROMPT,   0.7,  KEEP, AUTO",
         "PROMPT,   0.95, AUTO, AUTO"
