@@ -24,7 +24,7 @@ RELEASED_PICKLE = (
 def test_offsets_are_indices_into_the_python_string(odd, line_end):
     first, second, third = lines(TALKS)
     text = line_end.join([f"{odd}{first}", f"{odd} {PROMO} {odd}", f"  {second}{odd}", third, PROMO + odd])
-    result = parasift.clean(text, drop_threshold=0.5)  # the odd characters make the model less sure
+    result = parasift.clean(text)
     assert [span.text.strip() for span in result.spans] == [f"{odd} {PROMO} {odd}".strip(), PROMO + odd]
     assert all(text[span.start : span.end] == span.text for span in result.spans)
     assert result.removed == 2

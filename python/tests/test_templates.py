@@ -9,7 +9,7 @@ import parasift
 from parasift.datatrove import ParasiftFilter
 from samples import SUBJECTS, TALKS, about, command_line, lines
 
-FOOTER = "Our correspondents report every day from the capitals of more than forty countries."
+FOOTER = "Our correspondents report from the capitals of forty countries."
 # The model alone keeps this line, so only a template removes it.
 SENTENCE = lines(TALKS)[-1]
 STORIES = [text.replace(". ", ".\n") for text in about(*SUBJECTS, count=12)]

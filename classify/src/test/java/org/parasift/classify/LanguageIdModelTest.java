@@ -94,20 +94,11 @@ class LanguageIdModelTest {
     @ValueSource(
             strings = {
                 "“We will not leave our homes.\nPlease share this message and follow us on Twitter.\nThank you all.”\n",
-                "मंत्री ने अपने संदेश में लिखा:\nThe talks have failed.\nWe will not leave our homes.\n",
+                "मंत्री ने अपने संदेश में लिखा:\nThe talks have failed.\nPlease share this message and follow us on Twitter.\n",
                 "> Please share this message and follow us on Twitter.\n"
             })
     void everyLineOfAQuotationStays(String quotation) {
         assertThat(cleaner.clean(HINDI + quotation).text()).isEqualTo(HINDI + quotation);
-    }
-
-    /** The network can drop this appeal, because only the colon shows that it is quoted. */
-    @Test
-    void treesKeepAnAppealThatIsQuotedWithoutMarks() {
-        String text = HINDI
-                + "मंत्री ने अपने संदेश में लिखा:\nThe talks have failed.\nPlease share this message and follow us on Twitter.\n";
-        ArticleCleaner trees = ArticleCleaner.of(ParagraphClassifier.of(StoredTrees.model()));
-        assertThat(trees.anyTopic().clean(text).text()).isEqualTo(text);
     }
 
     @Test

@@ -47,17 +47,11 @@ class OtherLanguagesTest {
             strings = {
                 "Lesen Sie auch: Bahn erhöht im Dezember die Preise",
                 "Von Anna Feldmann",
+                "© 2026 Nordkurier am Abend. Alle Rechte vorbehalten.",
                 "Folgen Sie uns auf WhatsApp, um keine Nachricht mehr zu verpassen."
             })
     void removesOneLineOfBoilerplateAfterAStory(String line) {
         assertThat(clean(model, STORY + line + "\n").text()).isEqualTo(STORY);
-    }
-
-    @Test
-    void labelsACopyrightLineAsSpam() {
-        List<Verdict> verdicts = clean(model, STORY + "© 2026 Nordkurier am Abend. Alle Rechte vorbehalten.\n")
-                .verdicts();
-        assertThat(verdicts.get(verdicts.size() - 1).label()).isEqualTo("spam");
     }
 
     @Test

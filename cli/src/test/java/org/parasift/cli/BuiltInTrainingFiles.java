@@ -58,6 +58,9 @@ final class BuiltInTrainingFiles {
             network.edits.mixed-line-count = 5
             network.edits.prompt-count = 5
             network.edits.quotation-count = 5
+            network.last-epoch.english-count = 5
+            network.last-epoch.other-languages-count = 5
+            network.last-epoch.quotation-count = 5
             network.edits.error-page-count = 5
             network.edits.paywall-count = 2
             network.synthetic.splice-count = 10

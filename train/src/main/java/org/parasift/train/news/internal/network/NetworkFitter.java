@@ -42,15 +42,11 @@ final class NetworkFitter {
     private final float groundTruthWeight;
     private final float[] alone = new float[1];
 
-    private NetworkFitter(SubwordVectors vectors, Settings settings) {
+    private NetworkFitter(Embeddings embeddings, Layers layers, Settings settings, SplittableRandom random) {
         this.settings = settings;
-        random = new SplittableRandom(settings.seed());
-        embeddings = new Embeddings(settings.integer("network.table-size"), settings.integer("network.embedding-size"));
-        layers = Layers.of(
-                Network.inputs(embeddings.size, vectors),
-                settings.integer("network.state-size"),
-                settings.integer("network.depth"));
-        initialize(layers, random);
+        this.random = random;
+        this.embeddings = embeddings;
+        this.layers = layers;
         forward = new ForwardPass(layers);
         backward = new BackwardPass(layers, forward, EncodedUnit.BAGS * embeddings.size);
         inputs = new NoisyInputs(embeddings, settings, random);
@@ -58,10 +54,32 @@ final class NetworkFitter {
         groundTruthWeight = settings.floatNumber("network.ground-truth.spam-score-weight");
     }
 
-    static Network fit(List<Sample> samples, SubwordVectors vectors, Settings settings) {
-        NetworkFitter fitter = new NetworkFitter(vectors, settings);
-        fitter.descend(fitter.schedule(samples));
-        return new Network(vectors, fitter.embeddings.quantized(), fitter.layers, Network.Offsets.NONE);
+    /** Fits a network. A last epoch at lower learning rates follows the others, with further samples. */
+    static Network fit(List<Sample> samples, List<Sample> further, SubwordVectors vectors, Settings settings) {
+        SplittableRandom random = new SplittableRandom(settings.seed());
+        Embeddings embeddings =
+                new Embeddings(settings.integer("network.table-size"), settings.integer("network.embedding-size"));
+        Layers layers = Layers.of(
+                Network.inputs(embeddings.size, vectors),
+                settings.integer("network.state-size"),
+                settings.integer("network.depth"));
+        initialize(layers, random);
+        NetworkFitter fitter = new NetworkFitter(embeddings, layers, settings, random);
+        fitter.descend(fitter.schedule(samples, List.of(), settings.integer("network.epochs")), 1);
+        return finish(embeddings, layers, samples, further, vectors, settings);
+    }
+
+    private static Network finish(
+            Embeddings embeddings,
+            Layers layers,
+            List<Sample> samples,
+            List<Sample> further,
+            SubwordVectors vectors,
+            Settings settings) {
+        NetworkFitter fitter =
+                new NetworkFitter(embeddings, layers, settings, new SplittableRandom(settings.seed() + 1));
+        fitter.descend(fitter.schedule(samples, further, 1), settings.floatNumber("network.last-epoch.rate-fraction"));
+        return new Network(vectors, embeddings.quantized(), layers, Network.Offsets.NONE);
     }
 
     /** Draws uniform weights. The gates start at many levels, so that contexts reach from one unit to dozens. */
@@ -81,12 +99,12 @@ final class NetworkFitter {
         }
     }
 
-    /** Lists the samples of all epochs. Each has every real sample, and a fraction of the others. */
-    private List<Sample> schedule(List<Sample> samples) {
+    /** Lists the samples of all epochs. Each has the further and the real samples, and a fraction of the others. */
+    private List<Sample> schedule(List<Sample> samples, List<Sample> further, int epochs) {
         double fraction = settings.number("network.derived-fraction");
         List<Sample> all = new ArrayList<>();
-        for (int epoch = 0; epoch < settings.integer("network.epochs"); epoch++) {
-            List<Sample> own = new ArrayList<>();
+        for (int epoch = 0; epoch < epochs; epoch++) {
+            List<Sample> own = new ArrayList<>(further);
             for (int i = 0; i < samples.size(); i++) {
                 // The phase differs between samples, and each is drawn at even intervals.
                 double phase = i * 0.6180339887498949;
@@ -101,11 +119,11 @@ final class NetworkFitter {
         return all;
     }
 
-    /** The learning rates rise briefly, and then fall to zero. */
-    private void descend(List<Sample> schedule) {
+    /** The learning rates rise briefly, to a fraction of their settings, and then fall to zero. */
+    private void descend(List<Sample> schedule, float fraction) {
         Adam adam = new Adam(layers, backward.gradients, settings.floatNumber("network.lambda"));
-        float denseRate = settings.floatNumber("network.learning-rate");
-        float embeddingRate = settings.floatNumber("network.embedding-rate");
+        float denseRate = fraction * settings.floatNumber("network.learning-rate");
+        float embeddingRate = fraction * settings.floatNumber("network.embedding-rate");
         int batchSize = settings.integer("network.batch-size");
         double total =
                 schedule.stream().mapToLong(sample -> sample.units().size()).sum();

@@ -54,16 +54,15 @@ final class NetworkSamples {
     private final List<Function<SampleEncoder, List<Sample>>> tasks = new ArrayList<>();
     private final Map<String, Long> textsPerSite;
 
-    private NetworkSamples(List<LabelledText> labelled, Settings settings) {
+    private NetworkSamples(List<LabelledText> labelled, Settings settings, long seed) {
         this.settings = settings;
-        this.random = new SplittableRandom(settings.seed());
+        this.random = new SplittableRandom(seed);
         this.textsPerSite = labelled.stream().collect(Collectors.groupingBy(LabelledText::site, Collectors.counting()));
     }
 
     static List<Sample> of(NetworkData data, Supplier<NetworkRows> extractors, Settings settings) {
-        List<LabelledText> labelled =
-                Stream.concat(data.drawn().stream(), data.selected().stream()).toList();
-        NetworkSamples samples = new NetworkSamples(labelled, settings);
+        List<LabelledText> labelled = labelled(data);
+        NetworkSamples samples = new NetworkSamples(labelled, settings, settings.seed());
         data.drawn().forEach(text -> samples.addLabelled(text, Source.DRAWN));
         data.selected().forEach(text -> samples.addLabelled(text, Source.SELECTED));
         data.synthetic().forEach(text -> samples.addGenerated(text, 1));
@@ -74,6 +73,27 @@ final class NetworkSamples {
         samples.addEdits(labelled, data);
         samples.addGroundTruth(data);
         return samples.encode(extractors);
+    }
+
+    /** Returns the texts that only the last epoch has: short articles, and quotations that resemble their prompts. */
+    static List<Sample> ofLastEpoch(NetworkData data, Supplier<NetworkRows> extractors, Settings settings) {
+        List<LabelledText> labelled = labelled(data);
+        NetworkSamples samples = new NetworkSamples(labelled, settings, settings.seed() + 1);
+        ShortArticles articles = new ShortArticles(labelled, data.synthetic(), data.stories(), samples.random);
+        double weight = settings.number("network.last-epoch.weight");
+        Stream.concat(
+                        articles.make(settings.integer("network.last-epoch.english-count"), true).stream(),
+                        articles.make(settings.integer("network.last-epoch.other-languages-count"), false).stream())
+                .forEach(text -> samples.add(text, Scraper.TRUE_LINES, Source.DERIVED, weight));
+        Prompts prompts = new Prompts(labelled, samples.random);
+        if (!prompts.isEmpty()) {
+            samples.addQuotations(prompts, labelled, settings.integer("network.last-epoch.quotation-count"), weight);
+        }
+        return samples.encode(extractors);
+    }
+
+    private static List<LabelledText> labelled(NetworkData data) {
+        return Stream.concat(data.drawn().stream(), data.selected().stream()).toList();
     }
 
     private void addLabelled(LabelledText text, Source source) {
@@ -147,9 +167,13 @@ final class NetworkSamples {
                     Source.DERIVED,
                     weight);
         }
+        addQuotations(prompts, labelled, settings.integer("network.edits.quotation-count"), weight);
+    }
+
+    private void addQuotations(Prompts prompts, List<LabelledText> labelled, int count, double weight) {
         List<LabelledText> others =
                 labelled.stream().filter(text -> !text.language().equals("en")).toList();
-        for (int left = settings.integer("network.edits.quotation-count"); left > 0; left--) {
+        for (int left = count; left > 0; left--) {
             addGenerated(prompts.inQuotation(any(others.isEmpty() || left % 3 == 0 ? labelled : others)), weight);
             if (left % 2 == 0) {
                 addGenerated(prompts.withStatement(), weight);

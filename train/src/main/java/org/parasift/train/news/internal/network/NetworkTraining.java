@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
@@ -26,10 +27,10 @@ import org.parasift.train.news.internal.network.NetworkThresholds.Scored;
  * therefore overstate how much boilerplate is found.
  */
 public final class NetworkTraining {
-    /** The features that fine-tuning may use. None needs a learned table. */
+    /** The features that fine-tuning may use. None needs a learned table, and the tokens are those of the network. */
     private static final FeatureRecipe FINE_TUNING = FeatureRecipe.parse("""
             recipe 1
-            tokens accent-apostrophe
+            tokens
             words orders=1,2 edges=yes
             shape
             position blocks=no
@@ -38,6 +39,17 @@ public final class NetworkTraining {
             cues
             weighting tf=count idf=no norm=l2
             """);
+
+    /** The samples of all epochs, and those that only the last one has. */
+    private record Samples(List<Sample> main, List<Sample> last) {
+        Samples without(int fold, Settings settings) {
+            return new Samples(inFold(main, fold, false, settings), inFold(last, fold, false, settings));
+        }
+
+        Network fit(SubwordVectors vectors, Settings settings) {
+            return NetworkFitter.fit(main, last, vectors, settings);
+        }
+    }
 
     private NetworkTraining() {}
 
@@ -48,12 +60,12 @@ public final class NetworkTraining {
      */
     public static Model fit(NetworkData data, Model parts, Settings settings, Consumer<String> progress) {
         SubwordVectors vectors = vectors(data, settings);
-        List<Sample> samples = samples(data, parts, vectors, settings, progress);
-        List<Network> networks = Stream.of(samples, inFold(samples, 0, false, settings))
+        Samples samples = samples(data, parts, vectors, settings, progress);
+        List<Network> networks = Stream.of(samples, samples.without(0, settings))
                 .parallel()
-                .map(own -> NetworkFitter.fit(own, vectors, settings))
+                .map(own -> own.fit(vectors, settings))
                 .toList();
-        List<Scored> heldOut = NetworkThresholds.score(networks.get(1), inFold(samples, 0, true, settings));
+        List<Scored> heldOut = NetworkThresholds.score(networks.get(1), inFold(samples.main, 0, true, settings));
         NetworkThresholds thresholds = NetworkThresholds.select(heldOut, settings);
         Map<String, String> manifest = new TreeMap<>(thresholds.scores(heldOut));
         manifest.put("recipe", FINE_TUNING.toString());
@@ -64,13 +76,13 @@ public final class NetworkTraining {
     /** Trains one model without each {@linkplain #foldOf fold}. They share the calibration and the thresholds. */
     public static List<Model> fitFolds(NetworkData data, Model parts, Settings settings, Consumer<String> progress) {
         SubwordVectors vectors = vectors(data, settings);
-        List<Sample> samples = samples(data, parts, vectors, settings, progress);
+        Samples samples = samples(data, parts, vectors, settings, progress);
         List<Network> networks = IntStream.range(0, settings.integer("network.folds"))
                 .parallel()
-                .mapToObj(fold -> NetworkFitter.fit(inFold(samples, fold, false, settings), vectors, settings))
+                .mapToObj(fold -> samples.without(fold, settings).fit(vectors, settings))
                 .toList();
         NetworkThresholds thresholds = NetworkThresholds.select(
-                NetworkThresholds.score(networks.get(0), inFold(samples, 0, true, settings)), settings);
+                NetworkThresholds.score(networks.get(0), inFold(samples.main, 0, true, settings)), settings);
         return networks.stream()
                 .map(network -> model(network, thresholds, parts))
                 .toList();
@@ -96,12 +108,13 @@ public final class NetworkTraining {
         return VectorProjection.of(VectorTable.builtIn(), paragraphs, settings.integer("network.vector-size"));
     }
 
-    private static List<Sample> samples(
+    private static Samples samples(
             NetworkData data, Model parts, SubwordVectors vectors, Settings settings, Consumer<String> progress) {
-        List<Sample> samples = NetworkSamples.of(data, () -> new NetworkRows(parts, vectors), settings);
+        Supplier<NetworkRows> extractors = () -> new NetworkRows(parts, vectors);
+        List<Sample> samples = NetworkSamples.of(data, extractors, settings);
         long units = samples.stream().mapToLong(sample -> sample.units().size()).sum();
         progress.accept("training on " + units + " lines and pieces of " + samples.size() + " texts");
-        return samples;
+        return new Samples(samples, NetworkSamples.ofLastEpoch(data, extractors, settings));
     }
 
     static Model model(Network network, NetworkThresholds thresholds, Model parts) {
