@@ -20,7 +20,20 @@ import org.parasift.token.Tokenizer;
 class WordEntriesTest {
     /** Includes words that have the same hash but not the same stem or kind. */
     private static final List<String> WORDS = List.of(
-            "Border", "border", "borders", "Iraq's", "Iraqʼs", "Iraq’s", "EU", "the", "3'3", "3ʼ3", "国", "境", "국경",
+            "Border",
+            "border",
+            "borders",
+            "Iraq's",
+            "Iraqʼs",
+            "Iraq’s",
+            "EU",
+            "the",
+            "bor\u200c\u00adders",
+            "3'3",
+            "3ʼ3",
+            "国",
+            "境",
+            "국경",
             ".\n");
 
     private static final List<Subwords> VOCABULARIES =
@@ -71,6 +84,24 @@ class WordEntriesTest {
                     .as("seed %d", seed)
                     .isNotEmpty()
                     .containsExactlyEntriesOf(expected);
+        }
+    }
+
+    @Test
+    void theTextOfAPageNeedsNoFurtherNormalization() {
+        String parts = "aeяก \u0301\u0323\u00ad\u200b\u200c\u200d\u200e\u034f\u1100\u1161";
+        for (int seed = 0; seed < 3_000; seed++) {
+            Page page = new Page();
+            page.open(
+                    new Random(seed)
+                            .ints(8, 0, parts.length())
+                            .mapToObj(part -> parts.substring(part, part + 1))
+                            .collect(Collectors.joining()),
+                    Tokenizer.standard());
+            char[] chars = page.paragraphText(0).toCharArray();
+            assertThat(Tokenizer.normalize(chars, 0, chars.length))
+                    .as("seed %d", seed)
+                    .isEqualTo(chars.length);
         }
     }
 

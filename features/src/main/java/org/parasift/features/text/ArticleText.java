@@ -136,6 +136,10 @@ public final class ArticleText {
     private void setParagraph(int p, int newStart, int newEnd, int newBlock) {
         start[p] = newStart;
         end[p] = Tokenizer.normalize(chars, newStart, newEnd);
+        if (end[p] < newEnd) {
+            // A joiner beside a soft hyphen goes only now. Words with one hash must also have the same characters.
+            end[p] = Tokenizer.normalize(chars, newStart, end[p]);
+        }
         Arrays.fill(chars, end[p], newEnd, ' ');
         block[p] = newBlock;
     }
