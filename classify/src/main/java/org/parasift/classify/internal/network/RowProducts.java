@@ -36,7 +36,10 @@ public final class RowProducts {
         }
     }
 
-    /** Adds the rows in pairs. Trained weights depend on the order of these additions. */
+    /**
+     * Adds the rows in pairs; trained weights depend on that order. Four rows per loop take 15% to 20% less time than two.
+     * See NetworkBench.
+     */
     private void addFour(int first, float[][] rows, float[] into, int width) {
         float a = factors[first];
         float b = factors[first + 1];

@@ -78,8 +78,9 @@ final class GapScreen {
         while (start > 0 && chars[start - 1] != ' ') {
             start--;
         }
-        words.open(text, start, wordEnd(wordEnd(wordEnd(mark))));
         int wordEnd = wordEnd(mark);
+        // A straight quote at the end of the word closes a quotation that began earlier.
+        words.open(text, start, wordEnd(wordEnd(wordEnd)), chars[wordEnd - 1] == '"' && chars[start] != '"');
         for (int word = 1; word < words.size() && words.end(word - 1) <= wordEnd; word++) {
             if (words.endsSentence(word - 1)) {
                 GapFeatures.openingKeys(words, word, keys);

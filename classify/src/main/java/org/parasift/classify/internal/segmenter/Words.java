@@ -53,9 +53,14 @@ public final class Words {
 
     /** Reads a range of a text. */
     public void open(String newText, int from, int to) {
+        open(newText, from, to, false);
+    }
+
+    /** Reads a range that may start inside straight quotation marks. */
+    void open(String newText, int from, int to, boolean isQuoted) {
         text = newText;
         size = 0;
-        quoted = false;
+        quoted = isQuoted;
         hasLineBreak = false;
         Arrays.fill(sentenceGaps, 0);
         copy(from, to);

@@ -37,7 +37,8 @@ class GapScreenTest {
                 "%s (AP Photo/Ana Vega)",
                 "%sSign up for our daily newsletter.",
                 "%s   Follow us on Twitter for the latest news.",
-                "“%s” (Photo: Ana Vega, AP)",
+                "“%s” Follow us on Twitter for the latest news.",
+                "\"%s\" Follow us on Twitter for the latest news.",
                 "%1$s%1$s%1$s%1$s"
             })
     void aScreenedParagraphHasTheSamePieces(String frame) {
@@ -51,6 +52,12 @@ class GapScreenTest {
                 .filter(line -> line.length() > 100)
                 .toList();
         assertThat(lines.stream().filter(screen::mayNeedDivision)).hasSizeLessThan(lines.size() / 3);
+    }
+
+    @Test
+    void aClosingQuoteIsNotAGluedSentence() {
+        assertThat(screen.mayNeedDivision("The minister said that \"the talks have failed.\" He left at once."))
+                .isFalse();
     }
 
     @Test
