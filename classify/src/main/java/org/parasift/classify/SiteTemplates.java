@@ -30,7 +30,7 @@ public final class SiteTemplates {
      * @param templates the templates
      * @return the set
      * @throws IllegalArgumentException if a template that drops or keeps cannot match any line, for example because its line
-     *     has no words
+     *     has no words and is not a list separator
      */
     public static SiteTemplates of(Collection<Template> templates) {
         return new SiteTemplates(List.copyOf(templates));

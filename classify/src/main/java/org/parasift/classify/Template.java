@@ -27,7 +27,7 @@ public record Template(
         double minScore) {
     /** The ways in which a line can match a template, from the strictest to the loosest. */
     public enum Match {
-        /** The same words, ignoring letter case, punctuation and the values of numbers. */
+        /** The same words, ignoring letter case, punctuation and the values of numbers; or the same lone list separator. */
         WORDS,
         /** The same words apart from names, dates and addresses, as in "Reporting by Ann Lee". */
         NAMES,

@@ -188,6 +188,25 @@ class TemplateLearnerTest {
         assertThat(cleaner.clean(broken).text()).isEqualTo(broken);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"–", "-", "✓", "$", "%"})
+    void theValueOfACellIsNotATemplate(String mark) throws IOException {
+        List<List<String>> stories = Briefs.stories(12, "Ukrain|Russia");
+        stories.forEach(story -> story.addAll(List.of("Share this article", "Poland", mark, "Spain", mark)));
+        assertThat(learn(stories).list())
+                .extracting(Template::line)
+                .isNotEmpty()
+                .doesNotContain(mark);
+    }
+
+    @Test
+    void figuresAboveTheStoryGoOnlyWhereTheyScoreAsSpam() throws IOException {
+        SiteTemplates templates = learn(with(Briefs.stories(14, "."), 14, 0, i -> i + " dead, " + 3 * i + " injured"));
+        assertThat(templates.list())
+                .isNotEmpty()
+                .allMatch(row -> row.action() != Template.Action.DROP || row.minScore() >= 0.5);
+    }
+
     @Test
     void aReadingTimeAboveTheStoryGoes() throws IOException {
         assertThat(dropped(with(Briefs.stories(12, "."), 12, 0, i -> (2 + i) + " min read")))

@@ -3,7 +3,6 @@ package org.parasift.classify.internal.template;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.parasift.classify.Template.Match;
-import org.parasift.features.text.Chars;
 import org.parasift.token.Tailoring;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
@@ -27,8 +26,8 @@ public final class TemplateKeys {
     /** Longer lines match only by their words. */
     private static final int MAX_LOOSE_CHARS = 400;
 
-    /** A longer line without words is a rule or the border of a table. */
-    private static final int MAX_PUNCTUATION_CHARS = 3;
+    /** The marks between tags or menu items. Others, such as a dash or a tick, may be the value in a cell of a table. */
+    private static final String LIST_SEPARATORS = ",;|/·•›»、，،";
 
     /** The most words between the numbers of a date: 3 de marzo de 2024. */
     private static final int MAX_DATE_WORDS = 3;
@@ -66,7 +65,9 @@ public final class TemplateKeys {
     /** Returns the key of the open line, or {@link #NONE}. */
     public long key(Match match) {
         if (tokens.size() == 0) {
-            return match == Match.WORDS && length <= MAX_PUNCTUATION_CHARS ? punctuation() : NONE;
+            return match == Match.WORDS && length == 1 && isListSeparator(text.charAt(start))
+                    ? mix(seed(match), text.charAt(start))
+                    : NONE;
         }
         if (!hasWordOrDate() || (match != Match.WORDS && length > MAX_LOOSE_CHARS)) {
             return NONE;
@@ -89,13 +90,9 @@ public final class TemplateKeys {
         return mixed ^ (mixed >>> 32);
     }
 
-    /** Hashes a line without tokens, such as the comma between two tags, ignoring its spaces. */
-    private long punctuation() {
-        long key = NONE;
-        for (int at = start; at < start + length; at++) {
-            key = Chars.isSpace(text.charAt(at)) ? key : mix(key + 1, text.charAt(at));
-        }
-        return key;
+    /** Tests for a mark that can be a template although it is not a word. */
+    static boolean isListSeparator(char mark) {
+        return LIST_SEPARATORS.indexOf(mark) >= 0;
     }
 
     /** Since all numbers count as equal, a line of nothing else would match every cell of a table. */

@@ -6,7 +6,6 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.template.Observation.Place;
-import org.parasift.token.Tokenizer;
 
 /**
  * Decides whether a recurring line is boilerplate. Recurring lowers the spam probability from which a line is dropped,
@@ -51,37 +50,58 @@ final class TemplateRule {
         boolean isProtected = isProtected(line, thresholds);
         double probability = isProtected ? line.score() : shifted(line.score(), threshold(line, thresholds));
         double rounded = Math.floor(DECIMALS * probability) / DECIMALS;
+        Action action = isProtected ? protection(line, thresholds) : rounded > 0.5 ? Action.DROP : Action.AUTO;
         LineCounts counts = line.counts();
         return new Template(
                 counts.site().name(),
                 line.line(),
                 counts.match(),
-                isProtected ? protection(line, thresholds) : rounded > 0.5 ? Action.DROP : Action.AUTO,
+                action,
                 counts.articles(),
                 counts.site().articles(),
                 rounded,
-                isPunctuation(line) ? MIN_PATTERN_SCORE : 0);
+                action == Action.DROP
+                        ? thresholds.map(own -> minScore(line, own)).orElse(0.0)
+                        : 0);
     }
 
     /** Tests for the kinds of story text that recur. No template drops them. */
     private static boolean isProtected(Candidate line, Optional<TemplateThresholds> thresholds) {
         if (line.place() == Place.PROMPT
                 || line.place() == Place.TABLE
+                || (thresholds.isEmpty() && isSeparator(line))
                 || (isInFewStories(line.counts()) && line.isInCopies())) {
             return true;
         }
         if (line.counts().match() != Match.WORDS) {
             return line.lowestScore() < MIN_PATTERN_SCORE;
         }
-        // Above the story, changing figures may also be a time stamp or a reading time, which the model recognizes.
-        boolean isHeader = line.place() == Place.OPENING
-                && thresholds.filter(own -> line.score() >= own.inside()).isPresent();
-        return line.isHeadline() || (line.figuresVary() && line.place() != Place.DETACHED && !isHeader);
+        return line.isHeadline()
+                || (line.figuresVary() && line.place() != Place.DETACHED && !isHeader(line, thresholds));
     }
 
-    /** The same mark may also end a broken sentence or fill a cell, so each occurrence must look like boilerplate. */
-    private static boolean isPunctuation(Candidate line) {
-        return Tokenizer.standard().tokenize(line.line()).isEmpty();
+    /** Above the story, changing figures may also be a time stamp or a reading time, which the model recognizes. */
+    private static boolean isHeader(Candidate line, Optional<TemplateThresholds> thresholds) {
+        return line.figuresVary()
+                && line.place() == Place.OPENING
+                && thresholds.filter(own -> line.score() >= own.inside()).isPresent();
+    }
+
+    private static boolean isSeparator(Candidate line) {
+        return line.line().length() == 1
+                && TemplateKeys.isListSeparator(line.line().charAt(0));
+    }
+
+    private static boolean isPattern(Candidate line) {
+        return line.counts().match() != Match.WORDS || line.figuresVary();
+    }
+
+    /** Where a template could also match story text, each occurrence needs a spam probability of its own. */
+    private static double minScore(Candidate line, TemplateThresholds thresholds) {
+        if (line.counts().match() == Match.WORDS && isHeader(line, Optional.of(thresholds))) {
+            return thresholds.inside();
+        }
+        return isSeparator(line) || (isPattern(line) && line.score() <= thresholds.inside()) ? thresholds.outside() : 0;
     }
 
     /** If the typical score of a line in a series is just below the drop threshold, some articles would lose it by chance. */
@@ -92,7 +112,7 @@ final class TemplateRule {
     }
 
     private static double threshold(Candidate line, Optional<TemplateThresholds> thresholds) {
-        boolean isPattern = line.counts().match() != Match.WORDS || line.figuresVary();
+        boolean isPattern = isPattern(line);
         return thresholds
                 .map(own -> isPattern ? thresholdNearStory(line, own) : thresholdOfPlace(line, own))
                 .orElseGet(() -> Math.max(legacyThreshold(line), isPattern ? PATTERN_THRESHOLD : 0));
