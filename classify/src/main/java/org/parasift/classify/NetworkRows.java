@@ -15,10 +15,8 @@ import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.Article;
-import org.parasift.token.Tokenizer;
 
 /**
  * Extracts the training rows of a network, and puts the result into a model. Only {@code parasift train --shipped} and the benchmarks need it;
@@ -29,7 +27,6 @@ public final class NetworkRows {
     private final EnglishCheck english;
     private final UnitReader reader;
     private final NetworkInputs inputs;
-    private final Page page = new Page();
 
     /**
      * Creates an extractor.
@@ -61,10 +58,9 @@ public final class NetworkRows {
      */
     public List<List<UnitRow>> extract(Article article) {
         UnitLayout units = reader.read(article, true);
-        page.open(units.layout().article(), Tokenizer.standard());
+        char[] chars = units.layout().article().text().toCharArray();
         int size = units.layout().article().paragraphs().size();
-        boolean otherLanguage =
-                english.measure(page, units.layout().article().text().length()).isOther();
+        boolean otherLanguage = english.measure(chars, 0, chars.length).isOther();
         long prose = NetworkInputs.prose(units);
         int[] starts = new int[size];
         int[] ends = new int[size];
@@ -77,7 +73,7 @@ public final class NetworkRows {
         List<List<UnitRow>> windows = new ArrayList<>();
         for (int next = 0; next < size; next = Window.of(next, size).scoredEnd()) {
             Window window = Window.of(next, size);
-            inputs.encode(units, page, window, otherLanguage, prose);
+            inputs.encode(units, chars, window, otherLanguage, prose);
             List<UnitRow> rows = new ArrayList<>();
             for (int i = window.start(); i < window.end(); i++) {
                 rows.add(new UnitRow(inputs.unit(i - window.start()).copy(), starts[i], ends[i], window.scores(i)));

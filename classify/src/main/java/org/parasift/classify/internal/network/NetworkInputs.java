@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.network;
 
 import java.util.List;
+import java.util.function.IntFunction;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.text.Layout;
@@ -37,9 +38,22 @@ public final class NetworkInputs {
      * @param prose the result of {@link #prose}
      */
     public void encode(UnitLayout units, Page page, Window window, boolean otherLanguage, long prose) {
+        encode(units, window, otherLanguage, prose, unit -> encoder.add(page, unit));
+    }
+
+    /** Does the same for the text of the layout's article. Training has no other use for its tokens. */
+    public void encode(UnitLayout units, char[] chars, Window window, boolean otherLanguage, long prose) {
+        List<Paragraph> paragraphs = units.layout().article().paragraphs();
+        IntFunction<EncodedUnit> add = unit -> encoder.add(
+                chars, paragraphs.get(unit).start(), paragraphs.get(unit).end());
+        encode(units, window, otherLanguage, prose, add);
+    }
+
+    private void encode(
+            UnitLayout units, Window window, boolean otherLanguage, long prose, IntFunction<EncodedUnit> add) {
         encoder.clear(otherLanguage);
         for (int i = window.start(); i < window.end(); i++) {
-            EncodedUnit unit = encoder.add(page, i);
+            EncodedUnit unit = add.apply(i);
             describeSyntax(units.layout(), i, unit);
             if (units.kind(i) != Piece.Kind.LINE) {
                 describePiece(units, i, unit);

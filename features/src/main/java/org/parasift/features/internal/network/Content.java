@@ -62,7 +62,7 @@ final class Content implements Subwords.Sink {
     }
 
     /** Reads a unit. Unless {@code splitsWords}, a word without a vector of its own is not split into subwords. */
-    void read(Symbols symbols, ArticleEntries article, boolean splitsWords) {
+    void read(Symbols symbols, boolean splitsWords) {
         chars = symbols.chars;
         length = symbols.length;
         words = 0;
@@ -71,15 +71,15 @@ final class Content implements Subwords.Sink {
         int first = symbols.firstToken;
         int end = Math.min(symbols.endToken, first + MAX_TOKENS);
         if (!splitsWords) {
-            readWholeWords(symbols, article.table(), end);
-        } else if (symbols.sharesTokens()) {
-            subwords.split(article, Field.VECTOR_SUBWORDS, first, end, this);
+            readWholeWords(symbols, end);
+        } else if (symbols.article != null) {
+            subwords.split(symbols.article, Field.VECTOR_SUBWORDS, first, end, this);
         } else {
             subwords.split(chars, tokens, first, end, this);
         }
         if (words == 0) { // a script without pretrained vectors
             for (int t = first; t < Math.min(end, first + MAX_WORDS); t++) {
-                addWord(symbols.stem(t, article.table()), tokens.start(t), 1);
+                addWord(symbols.stem(t), tokens.start(t), 1);
             }
         }
         Arrays.fill(vector, 0);
@@ -88,25 +88,33 @@ final class Content implements Subwords.Sink {
         readSequence(symbols);
     }
 
-    private void readWholeWords(Symbols symbols, WordEntries table, int end) {
+    private void readWholeWords(Symbols symbols, int end) {
         Tokens tokens = symbols.tokens;
-        table.use(Field.VECTOR, vectors);
+        ArticleEntries article = symbols.article;
+        if (article != null) {
+            article.table().use(Field.VECTOR, vectors);
+        }
         for (int t = symbols.firstToken; t < end && words < MAX_WORDS; t++) {
-            int entry = symbols.entries[t];
-            if (table.get(entry, Field.VECTOR) == WordEntries.UNKNOWN) {
-                table.set(entry, Field.VECTOR, rowAndWeight(tokens.hash(t)));
-            }
-            long known = table.get(entry, Field.VECTOR);
+            long known = article == null ? rowAndWeight(tokens.hash(t)) : rowAndWeight(article, t);
             float weight = Float.intBitsToFloat((int) known);
             if (known == NO_VECTOR) {
                 if (tokens.kind(t) != TokenKind.NUMBER) {
-                    addWord(symbols.stem(t, table), tokens.start(t), RARE_WORD);
+                    addWord(symbols.stem(t), tokens.start(t), RARE_WORD);
                 }
             } else if (weight >= MIN_WEIGHT) {
-                addWord(symbols.stem(t, table), tokens.start(t), weight * weight);
+                addWord(symbols.stem(t), tokens.start(t), weight * weight);
                 sum.add((int) (known >>> Integer.SIZE) - 1);
             }
         }
+    }
+
+    private long rowAndWeight(ArticleEntries article, int token) {
+        WordEntries table = article.table();
+        int entry = article.entries()[token];
+        if (table.get(entry, Field.VECTOR) == WordEntries.UNKNOWN) {
+            table.set(entry, Field.VECTOR, rowAndWeight(article.text().tokens().hash(token)));
+        }
+        return table.get(entry, Field.VECTOR);
     }
 
     /** Returns a word's row plus 1 in the high half and its weight in the low half, or {@link #NO_VECTOR}. */

@@ -3,6 +3,7 @@ package org.parasift.features.internal.network;
 import static org.parasift.features.hash.FeatureKeys.mix;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.parasift.features.text.ArticleEntries;
 import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.Chars;
@@ -33,52 +34,56 @@ final class Symbols {
     final int[] ends = new int[HEAD + TAIL];
     private final int[] counts = new int['.' + 1];
     private final Tokens ownTokens = new Tokens();
-    private final int[] ownEntries = new int[HEAD + TAIL];
     char[] chars = {};
     int size;
 
-    // The tokens that were read, which are a range of these, and the entry of each.
+    // The tokens that were read are a range of these.
     Tokens tokens = ownTokens;
-    int[] entries = ownEntries;
     int firstToken;
     int endToken;
+
+    /** The article whose tokens were read, or null if the unit was tokenized here. */
+    @Nullable
+    ArticleEntries article;
 
     /** The unit's length, in which a character of Chinese, Japanese or Korean counts as several letters. */
     int length;
 
-    /** Reads a paragraph of an article. */
-    void read(ArticleEntries article, int paragraph) {
-        ArticleText text = article.text();
-        int start = text.start(paragraph);
-        int end = text.end(paragraph);
-        chars = text.chars();
-        size = 0;
-        length = end - start;
-        Arrays.fill(counts, 0);
-        if (article.isStandard() && length <= HEAD + TAIL) {
-            tokens = text.tokens();
-            entries = article.entries();
-            firstToken = text.firstToken(paragraph);
-            endToken = text.endToken(paragraph);
-            addRange(start, end, firstToken, article.table());
+    /** Reads a paragraph of an article, and uses its tokens if they are the ones that a unit needs. */
+    void read(ArticleEntries source, int paragraph) {
+        ArticleText text = source.text();
+        if (!source.isStandard() || text.length(paragraph) > HEAD + TAIL) {
+            read(text.chars(), text.start(paragraph), text.end(paragraph));
             return;
         }
+        start(text.chars(), text.length(paragraph));
+        article = source;
+        tokens = text.tokens();
+        firstToken = text.firstToken(paragraph);
+        endToken = text.endToken(paragraph);
+        addRange(text.start(paragraph), text.end(paragraph), firstToken);
+    }
+
+    /** Tokenizes and reads a range of characters. */
+    void read(char[] text, int start, int end) {
+        start(text, end - start);
+        article = null;
         tokens = ownTokens;
-        entries = ownEntries;
         firstToken = 0;
         tokens.clear();
-        if (length <= HEAD + TAIL) {
-            tokenize(start, end, article.table());
+        if (end - start <= HEAD + TAIL) {
+            tokenize(start, end);
         } else {
-            tokenize(start, start + HEAD, article.table());
-            tokenize(end - TAIL, end, article.table());
+            tokenize(start, start + HEAD);
+            tokenize(end - TAIL, end);
         }
     }
 
-    /** Returns whether the tokens are those of the article. */
-    @SuppressWarnings("ReferenceEquality") // buffers have no other equality
-    boolean sharesTokens() {
-        return tokens != ownTokens;
+    private void start(char[] text, int characters) {
+        chars = text;
+        size = 0;
+        length = characters;
+        Arrays.fill(counts, 0);
     }
 
     /** Returns the key of the first letters of a word, which most of its inflections share. */
@@ -86,9 +91,13 @@ final class Symbols {
         return Tokenizer.hash(chars, start, Math.min(end, start + STEM));
     }
 
-    /** Returns the stem of a token, which its entry keeps. */
-    long stem(int token, WordEntries table) {
-        int entry = entries[token];
+    /** Returns the stem of a token. The entry of its word keeps it, if there is one. */
+    long stem(int token) {
+        if (article == null) {
+            return stem(chars, tokens.start(token), tokens.end(token));
+        }
+        WordEntries table = article.table();
+        int entry = article.entries()[token];
         if (table.get(entry, Field.STEM) == WordEntries.UNKNOWN) {
             table.set(entry, Field.STEM, stem(chars, tokens.start(token), tokens.end(token)));
         }
@@ -104,22 +113,19 @@ final class Symbols {
         return shapes[symbol] < NUMBER && ends[symbol] - starts[symbol] > STEM;
     }
 
-    private void tokenize(int start, int end, WordEntries table) {
+    private void tokenize(int start, int end) {
         int first = tokens.size();
         Tokenizer.standard().tokenize(chars, start, end, tokens);
         endToken = tokens.size();
-        for (int t = first; t < endToken; t++) {
-            entries[t] = table.find(tokens.hash(t));
-        }
-        addRange(start, end, first, table);
+        addRange(start, end, first);
     }
 
     /** Adds the tokens from {@code first} on, and the marks around them. */
-    private void addRange(int start, int end, int first, WordEntries table) {
+    private void addRange(int start, int end, int first) {
         int at = start;
         for (int t = first; t < endToken; t++) {
             addMarks(at, tokens.start(t));
-            stems[size] = stem(t, table);
+            stems[size] = stem(t);
             addToken(t);
             at = tokens.end(t);
         }

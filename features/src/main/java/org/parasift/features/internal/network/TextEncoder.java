@@ -46,6 +46,17 @@ public final class TextEncoder {
 
     /** Appends a paragraph as a unit. The caller sets the inputs for its syntax and its place in a line. */
     public EncodedUnit add(Page page, int paragraph) {
+        symbols.read(page.entries(), paragraph);
+        return addSymbols();
+    }
+
+    /** Does the same for a range of normalized text, without the tokens and word entries of a page. */
+    public EncodedUnit add(char[] chars, int start, int end) {
+        symbols.read(chars, start, end);
+        return addSymbols();
+    }
+
+    private EncodedUnit addSymbols() {
         if (size == units.size()) {
             units.add(new EncodedUnit(vectors.size()));
             contents.add(new Content(vectors, subwords, vectorSum));
@@ -54,9 +65,8 @@ public final class TextEncoder {
         Content content = contents.get(size++);
         unit.clear();
         unit.set(Input.LAYOUT_OTHER_LANGUAGE, otherLanguage);
-        symbols.read(page.entries(), paragraph);
         UnitWording.encode(symbols, unit);
-        content.read(symbols, page.entries(), otherLanguage);
+        content.read(symbols, otherLanguage);
         for (int d = 0; d < content.vector.length; d++) {
             unit.numbers()[Input.COUNT + d] = VECTOR_SCALE * content.vector[d];
         }
