@@ -14,6 +14,6 @@ public final class BuiltInParts {
     }
 
     public static LearnedDetector detector() {
-        return (LearnedDetector) MODEL.languageIdModel().orElseThrow().detector();
+        return MODEL.languageIdModel().orElseThrow().detector();
     }
 }

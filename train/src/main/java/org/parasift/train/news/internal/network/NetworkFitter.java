@@ -32,7 +32,6 @@ final class NetworkFitter {
 
     private final Settings settings;
     private final SplittableRandom random;
-    private final Embeddings embeddings;
     private final Layers layers;
     private final ForwardPass forward;
     private final BackwardPass backward;
@@ -45,7 +44,6 @@ final class NetworkFitter {
     private NetworkFitter(Embeddings embeddings, Layers layers, Settings settings, SplittableRandom random) {
         this.settings = settings;
         this.random = random;
-        this.embeddings = embeddings;
         this.layers = layers;
         forward = new ForwardPass(layers);
         backward = new BackwardPass(layers, forward, EncodedUnit.BAGS * embeddings.size);
