@@ -20,9 +20,10 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Verdict;
 
-/** What the pages name exists: the files they link to, and the classes, members, packages and files of the architecture page. */
+/** What the pages name exists: the files they link to, and the classes, members, packages and files of the architecture pages. */
 class DocsTest {
     private static final Path ARCHITECTURE = Run.PROJECT.resolve("docs/internals/architecture.md");
+    private static final Path EXTENDING = Run.PROJECT.resolve("docs/internals/extending.md");
     private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#]+)");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
     private static final Pattern TYPE = Pattern.compile("[A-Z]\\w*[a-z]\\w*(\\.\\w+)*(\\(\\))?");
@@ -60,7 +61,7 @@ class DocsTest {
     }
 
     @Test
-    void theArchitecturePageNamesWhatExists() throws IOException {
+    void theArchitecturePagesNameWhatExists() throws IOException {
         Map<String, String> sources = new TreeMap<>();
         Set<String> packages = new TreeSet<>();
         for (String module : List.of("core", "features", "classify", "io", "train", "cli", "bench", "spark")) {
@@ -76,7 +77,7 @@ class DocsTest {
                 }
             }
         }
-        String page = Files.readString(ARCHITECTURE).replaceAll("(?s)```.*?```", "");
+        String page = (Files.readString(ARCHITECTURE) + Files.readString(EXTENDING)).replaceAll("(?s)```.*?```", "");
         List<String> names = NAME.matcher(page)
                 .results()
                 .map(name -> name.group(1))
@@ -84,7 +85,7 @@ class DocsTest {
                 .toList();
         assertThat(names).hasSizeGreaterThan(50);
         assertThat(names.stream().filter(name -> !exists(name, sources, packages)))
-                .as("named in %s, and not there", ARCHITECTURE)
+                .as("named in %s or %s, and not there", ARCHITECTURE, EXTENDING)
                 .isEmpty();
     }
 
