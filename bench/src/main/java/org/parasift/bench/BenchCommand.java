@@ -100,7 +100,7 @@ final class BenchCommand extends BaseCommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Output folder. Default: bench/reports, or bench/target/reports with --quick.")
+            description = "Output folder. Default: bench/target/reports. Use bench/reports to publish.")
     private @Nullable Path out;
 
     @Mixin
@@ -138,7 +138,7 @@ final class BenchCommand extends BaseCommand {
         }
         Report before = comparison.earlier();
         Report report = measure(includes);
-        Reports.in(out, !quick).write(stem(), report, terminal());
+        Reports.in(out, false).write(stem(), report, terminal());
         return comparison.compare(before, report, terminal());
     }
 

@@ -18,9 +18,9 @@ import org.parasift.train.io.AtomicFile;
 
 /** A folder of reports. Pages are always rendered from the stored JSON, so rendering them again gives the same bytes. */
 record Reports(Path folder) {
-    /** Returns the requested folder, or by default {@code bench/reports} for full runs and {@code bench/target/reports}. */
-    static Reports in(@Nullable Path requested, boolean fullRun) {
-        String standard = fullRun ? "bench/reports" : "bench/target/reports";
+    /** Returns the requested folder, or else {@code bench/reports} for a run to publish, or else {@code bench/target/reports}. */
+    static Reports in(@Nullable Path requested, boolean publish) {
+        String standard = publish ? "bench/reports" : "bench/target/reports";
         return new Reports(requested == null ? root().resolve(standard) : requested);
     }
 
