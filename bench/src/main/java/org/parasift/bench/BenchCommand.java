@@ -172,7 +172,7 @@ final class BenchCommand extends BaseCommand {
             own.put(JmhResults.VARIANT, String.valueOf(text.getFileName()));
             variants.add(own);
         }
-        return profile.measure(includes, run, variants);
+        return profile.measure(includes, run, variants, this::say);
     }
 
     /** Reads the file once before any fork starts, so that a problem with it is reported immediately. */

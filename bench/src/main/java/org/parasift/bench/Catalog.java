@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.runner.BenchmarkList;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.VerboseMode;
@@ -26,9 +27,7 @@ final class Catalog {
     private final Map<String, Set<String>> groups = new TreeMap<>();
 
     Catalog() {
-        OutputFormat silent = OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT);
-        for (var entry :
-                BenchmarkList.fromResource(BenchmarkList.BENCHMARK_LIST).getAll(silent, List.of())) {
+        for (BenchmarkListEntry entry : entries(List.of(".*"))) {
             Class<?> type = JmhResults.type(entry.getUserClassQName());
             String name = JmhResults.name(type).toLowerCase(Locale.ROOT);
             String group = type.getPackageName().replaceFirst(".*\\.", "");
@@ -62,6 +61,24 @@ final class Catalog {
             }
         }
         return includes;
+    }
+
+    /** Counts the benchmarks that match JMH include patterns, once for each combination of their parameters. */
+    static int count(List<String> includes) {
+        int count = 0;
+        for (BenchmarkListEntry entry : entries(includes)) {
+            int combinations = 1;
+            for (String[] values : entry.getParams().orElse(Map.of()).values()) {
+                combinations *= values.length;
+            }
+            count += combinations;
+        }
+        return count;
+    }
+
+    private static Set<BenchmarkListEntry> entries(List<String> includes) {
+        OutputFormat silent = OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT);
+        return BenchmarkList.defaultList().find(silent, includes, List.of());
     }
 
     /** Lists the groups and their classes, one per line. */

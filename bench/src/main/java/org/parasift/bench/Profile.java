@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -71,8 +72,12 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
      *
      * @param includes JMH include patterns
      * @param variants sets of system properties, each of which runs every benchmark; empty values are omitted
+     * @param say receives the progress, and the output of a fork that fails
      */
-    Report measure(List<String> includes, RunInfo run, List<Map<String, String>> variants) throws IOException {
+    Report measure(List<String> includes, RunInfo run, List<Map<String, String>> variants, Consumer<String> say)
+            throws IOException {
+        JmhProgress progress =
+                new JmhProgress(forks * variants.size() * Catalog.count(includes), say, System::nanoTime);
         Path result = Files.createTempFile("parasift-bench", ".json");
         try {
             ChainedOptionsBuilder options = new OptionsBuilder()
@@ -88,9 +93,10 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
                     .shouldFailOnError(true);
             includes.forEach(options::include);
             ResultFormatFactory.getInstance(ResultFormatType.JSON, result.toString())
-                    .writeOut(interleaved(options.build(), variants));
+                    .writeOut(interleaved(options.build(), variants, progress));
             return JmhResults.report(run, result);
         } catch (RunnerException e) {
+            progress.printLog();
             throw new BenchException("the run failed: " + e.getMessage(), e);
         } finally {
             Files.deleteIfExists(result);
@@ -98,7 +104,8 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
     }
 
     /** Runs one fork of every benchmark and variant in each round, then merges the forks. */
-    private List<RunResult> interleaved(Options oneFork, List<Map<String, String>> variants) throws RunnerException {
+    private List<RunResult> interleaved(Options oneFork, List<Map<String, String>> variants, JmhProgress progress)
+            throws RunnerException {
         Map<String, List<BenchmarkResult>> byBenchmark = new LinkedHashMap<>();
         for (int fork = 0; fork < forks; fork++) {
             for (Map<String, String> properties : variants) {
@@ -106,7 +113,7 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
                         .parent(oneFork)
                         .jvmArgs(jvmArgs(properties))
                         .build();
-                for (RunResult run : new Runner(options).run()) {
+                for (RunResult run : new Runner(options, progress).run()) {
                     byBenchmark
                             .computeIfAbsent(run.getParams().id() + properties, first -> new ArrayList<>())
                             .addAll(run.getBenchmarkResults());
