@@ -22,6 +22,10 @@ abstract class BaseCommand implements Callable<Integer> {
         spec.commandLine().getErr().println(what);
     }
 
+    void warn(String what) {
+        say("warning: " + what);
+    }
+
     /** Fails with a usage error unless the condition holds. */
     void check(boolean holds, String message) {
         if (!holds) {

@@ -138,7 +138,7 @@ final class BenchCommand extends BaseCommand {
         }
         Report before = comparison.earlier();
         Report report = measure(includes);
-        Reports.in(out, false).write(stem(), report, terminal());
+        Reports.in(out, false).write(stem(), report, terminal(), this::warn);
         return comparison.compare(before, report, terminal());
     }
 

@@ -145,7 +145,7 @@ final class EndToEndCommand extends BaseCommand {
                 .only(systems)
                 .run(info, workload.trainings, this::say);
         String stem = "endtoend" + (data == null ? "" : "-" + name(data).replaceFirst("\\.csv$", ""));
-        Reports.in(out, true).write(stem + "-jdk" + Runtime.version().feature(), report, terminal());
+        Reports.in(out, true).write(stem + "-jdk" + Runtime.version().feature(), report, terminal(), this::warn);
         return comparison.compare(before, report, terminal());
     }
 

@@ -140,7 +140,7 @@ final class ReleaseCommand extends BaseCommand {
                     new Catalog().includes(List.of("clean")), info, libraryVariants(current, other, articles), this::say);
             Report programs =
                     run.measure(info, quick ? 1 : START_UP_ROUNDS, rule, () -> (System.nanoTime() - began) / 1e9);
-            reports.write("release-jdk" + Runtime.version().feature(), merged(library, programs, other), terminal());
+            reports.write("release-jdk" + Runtime.version().feature(), merged(library, programs, other), terminal(), this::warn);
         }
     }
 

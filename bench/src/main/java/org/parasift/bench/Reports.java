@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.report.BenchException;
@@ -30,8 +31,9 @@ record Reports(Path folder) {
     }
 
     /** Writes {@code stem.json} and its pages, and prints the report. */
-    void write(String stem, Report report, PrintWriter out) throws IOException {
+    void write(String stem, Report report, PrintWriter out, Consumer<String> warn) throws IOException {
         Path json = folder.resolve(stem + ".json");
+        setNotesAside(stem, warn);
         report.write(json);
         out.print(render(json).page().markdown());
         out.println();
@@ -39,10 +41,26 @@ record Reports(Path folder) {
     }
 
     /** Writes {@code NAME.json} and its pages, and returns the Markdown page. */
-    String write(ScoreReport report, Map<String, String> conditions) throws IOException {
+    String write(ScoreReport report, Map<String, String> conditions, Consumer<String> warn) throws IOException {
         Path json = folder.resolve(report.name() + ".json");
+        setNotesAside(report.name(), warn);
         AtomicFile.write(json, report.json(conditions));
         return render(json).page().markdownWithCharts(report.name());
+    }
+
+    /** Renames the notes of a report that is about to be replaced, because they describe its input and results. */
+    private void setNotesAside(String stem, Consumer<String> warn) throws IOException {
+        Path notes = folder.resolve(stem + "-notes.md");
+        if (!Files.exists(notes) || !Files.exists(folder.resolve(stem + ".json"))) {
+            return;
+        }
+        Path old = folder.resolve(stem + "-notes.old.md");
+        for (int number = 2; Files.exists(old); number++) {
+            old = folder.resolve(stem + "-notes.old" + number + ".md");
+        }
+        Files.move(notes, old);
+        warn.accept("moved the previous run's notes to " + old + "; if they still hold, rename them to "
+                + notes.getFileName() + " and run parasift bench render " + folder);
     }
 
     /** Writes the Markdown page, its charts and the HTML page of a stored report. */

@@ -36,7 +36,7 @@ abstract class ScoreCommand extends BaseCommand {
         conditions.put("Measured", info.date());
         conditions.put("Commit", info.commit());
         conditions.put("JDK", info.jdk());
-        terminal().print(Reports.in(out, !quick).write(measure(), conditions));
+        terminal().print(Reports.in(out, !quick).write(measure(), conditions, this::warn));
         terminal().flush();
         return 0;
     }

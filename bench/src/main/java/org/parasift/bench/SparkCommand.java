@@ -40,7 +40,7 @@ final class SparkCommand extends BaseCommand {
         conditions.put("Measured", info.date() + ", commit " + info.commit() + ", " + info.jdk());
         conditions.put("Machine", info.cpu() + ", " + info.cores() + " cores, " + info.memory());
         SparkRun run = new SparkRun(Reports.root().resolve("parasift"), programs, corpus.bytes(this), corpus.seed());
-        terminal().print(Reports.in(out, true).write(run.run(this::say), conditions));
+        terminal().print(Reports.in(out, true).write(run.run(this::say), conditions, this::warn));
         terminal().flush();
         return 0;
     }

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,13 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.StoredReport;
 import org.parasift.bench.report.Table;
-import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
+import org.parasift.bench.report.TableValue;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 class RenderCommandTest {
     private final StringWriter out = new StringWriter();
+    private final List<String> warnings = new ArrayList<>();
 
     @TempDir
     Path folder;
@@ -43,7 +45,7 @@ class RenderCommandTest {
     @Test
     void storedJsonRendersTheSamePage() throws IOException {
         Map<String, String> conditions = Map.of("Machine", "some CPU");
-        new Reports(folder).write(report(), conditions);
+        new Reports(folder).write(report(), conditions, warnings::add);
         assertThat(folder.resolve("demo.html"))
                 .hasContent(report().page(conditions).html());
     }
@@ -51,7 +53,7 @@ class RenderCommandTest {
     @Test
     void findingComesFirstAndMachineDetailsLast() throws IOException {
         Files.writeString(folder.resolve("demo-notes.md"), "A *note* <script>.\n");
-        new Reports(folder).write(report(), Map.of("Machine", "some CPU"));
+        new Reports(folder).write(report(), Map.of("Machine", "some CPU"), warnings::add);
         assertThat(folder.resolve("demo.md"))
                 .content()
                 .containsSubsequence("F1 is 0.8.", "](charts/demo-1.svg)", "| **ours** |", "A *note*", "some CPU");
@@ -62,8 +64,23 @@ class RenderCommandTest {
     }
 
     @Test
+    void newRunSetsEarlierNotesAsideWithoutLosingAny() throws IOException {
+        Reports reports = new Reports(folder);
+        reports.write(report(), Map.of(), warnings::add);
+        for (String note : List.of("First note.", "Second note.")) {
+            Files.writeString(folder.resolve("demo-notes.md"), note);
+            reports.renderAll();
+            assertThat(folder.resolve("demo.md")).content().contains(note);
+            assertThat(reports.write(report(), Map.of(), warnings::add)).doesNotContain(note);
+        }
+        assertThat(folder.resolve("demo-notes.old.md")).hasContent("First note.");
+        assertThat(folder.resolve("demo-notes.old2.md")).hasContent("Second note.");
+        assertThat(warnings).hasSize(2).first().asString().contains("demo-notes.old.md");
+    }
+
+    @Test
     void barsAreProportionalAndOnlyIntervalsGetErrorBars() throws Exception {
-        new Reports(folder).write(report(), Map.of());
+        new Reports(folder).write(report(), Map.of(), warnings::add);
         Path svg = folder.resolve("charts/demo-1.svg");
         NodeList bars = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
