@@ -2,6 +2,7 @@ package org.parasift.bench;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import org.parasift.bench.report.RunInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -24,6 +25,15 @@ abstract class BaseCommand implements Callable<Integer> {
 
     void warn(String what) {
         say("warning: " + what);
+    }
+
+    /** Warns if other programs are using the CPU, and returns the run's description with that recorded. */
+    RunInfo checkLoad(RunInfo run) {
+        if (run.busy() || !CpuLoad.isBusy()) {
+            return run;
+        }
+        warn("the machine is busy; stop other programs to get reliable times");
+        return run.onBusyMachine();
     }
 
     /** Fails with a usage error unless the condition holds. */

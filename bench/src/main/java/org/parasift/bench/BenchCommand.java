@@ -172,7 +172,9 @@ final class BenchCommand extends BaseCommand {
             own.put(JmhResults.VARIANT, String.valueOf(text.getFileName()));
             variants.add(own);
         }
-        return profile.measure(includes, run, variants, this::say);
+        Report report = profile.measure(includes, checkLoad(run), variants, this::say);
+        // Another program may have started in the meantime.
+        return new Report(checkLoad(report.run()), report.measurements(), report.raw());
     }
 
     /** Reads the file once before any fork starts, so that a problem with it is reported immediately. */

@@ -143,7 +143,7 @@ final class EndToEndCommand extends BaseCommand {
                 train, texts, workload.megabytes * 1_000_000L, workload.runs, Reports.root(), training.trainer);
         Report report = (training.fastText == null ? all : all.andFastText(training.fastText))
                 .only(systems)
-                .run(info, workload.trainings, this::say);
+                .run(checkLoad(info), workload.trainings, this::say);
         String stem = "endtoend" + (data == null ? "" : "-" + name(data).replaceFirst("\\.csv$", ""));
         Reports.in(out, true).write(stem + "-jdk" + Runtime.version().feature(), report, terminal(), this::warn);
         return comparison.compare(before, report, terminal());

@@ -116,12 +116,12 @@ final class ReleaseCommand extends BaseCommand {
         checkArguments(otherFolder, articles, reports.folder());
         Profile profile = quick ? Profile.QUICK : Profile.FULL.withForks(JMH_FORKS);
         StoppingRule rule = quick ? StoppingRule.QUICK : StoppingRule.within(Duration.ofMinutes(minutes));
-        RunInfo start = RunInfo.here(
+        RunInfo start = checkLoad(RunInfo.here(
                 "clean",
                 Reports.root(),
                 "JMH: " + String.join(" ", Profile.JVM_ARGS) + "; programs: their launchers' defaults",
                 "cleaning in alternating order after a discarded warm-up, " + rule.text() + "; " + profile.text(),
-                "");
+                ""));
         Checkout current = new Checkout(Reports.root(), "Parasift");
         Checkout other = Checkout.labelledByVersion(otherFolder);
 

@@ -14,6 +14,7 @@ import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.IndexPage;
 import org.parasift.bench.report.Report;
 import org.parasift.bench.report.ScoreReport;
+import org.parasift.bench.report.SpeedPage;
 import org.parasift.bench.report.StoredReport;
 import org.parasift.train.io.AtomicFile;
 
@@ -30,7 +31,7 @@ record Reports(Path folder) {
         return Path.of(System.getProperty("parasift.root", ""));
     }
 
-    /** Writes {@code stem.json} and its pages, and prints the report. */
+    /** Writes {@code stem.json} and its pages, and prints the report and any reasons to doubt it. */
     void write(String stem, Report report, PrintWriter out, Consumer<String> warn) throws IOException {
         Path json = folder.resolve(stem + ".json");
         setNotesAside(stem, warn);
@@ -38,6 +39,7 @@ record Reports(Path folder) {
         out.print(render(json).page().markdown());
         out.println();
         out.println("report: " + folder.resolve(stem + ".html"));
+        SpeedPage.warnings(report).forEach(warn);
     }
 
     /** Writes {@code NAME.json} and its pages, and returns the Markdown page. */

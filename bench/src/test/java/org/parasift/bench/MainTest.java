@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +106,22 @@ class MainTest {
                 .results()
                 .map(command -> command.group(1))
                 .distinct();
+    }
+
+    @Test
+    @Tag("slow")
+    void fullRunShowsProgressAndLeavesPublishedReportsAlone(@TempDir Path root) throws IOException {
+        Path text = Files.writeString(root.resolve("news.txt"), "Talks resumed on Monday.\n");
+        Path project = Reports.root();
+        System.setProperty("parasift.root", root.toString());
+        try {
+            assertThat(run("tokenizers.parasift", "--text", text.toString(), "--forks", "1")).as("%s", err).isZero();
+        } finally {
+            System.setProperty("parasift.root", project.toString());
+        }
+        assertThat(root.resolve("bench/reports")).doesNotExist();
+        assertThat(root.resolve("bench/target/reports")).isDirectoryContaining("glob:**/tokenizers-news-*.json");
+        assertThat(err.toString()).containsSubsequence("[1/2] tokenizers.parasift", "[2/2]", "only one JVM fork");
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.parasift.train.io.Resources;
  * @param cores the cores available to the JVM
  * @param memory the machine's memory
  * @param os the operating system and its version
- * @param load the load average before the run
+ * @param load the load average before the run, followed by {@code (busy)} if other programs were using the CPU
  * @param jdk the JVM and its version
  * @param flags the flags of the measured JVMs
  * @param method the forks, iterations and similar settings
@@ -50,6 +50,8 @@ public record RunInfo(
         String method,
         String input,
         Map<String, String> versions) {
+    private static final String BUSY = " (busy)";
+
     public RunInfo {
         versions = Collections.unmodifiableMap(new TreeMap<>(versions));
     }
@@ -81,6 +83,17 @@ public record RunInfo(
     public RunInfo withInput(String description) {
         return new RunInfo(
                 title, date, commit, cpu, cores, memory, os, load, jdk, flags, method, description, versions);
+    }
+
+    /** Returns a copy that records that other programs were using the CPU. */
+    public RunInfo onBusyMachine() {
+        return new RunInfo(
+                title, date, commit, cpu, cores, memory, os, load + BUSY, jdk, flags, method, input, versions);
+    }
+
+    /** Tests whether other programs were using the CPU. */
+    public boolean busy() {
+        return load.endsWith(BUSY);
     }
 
     private static Map<String, String> readVersions() throws IOException {

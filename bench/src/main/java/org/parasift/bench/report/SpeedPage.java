@@ -31,8 +31,7 @@ public final class SpeedPage {
     public static ReportPage of(Report report) {
         Map<String, List<List<Measurement>>> byQuestion = new LinkedHashMap<>();
         List<PairedResult> pairs = PairedResult.inRaw(report.raw());
-        Map<String, List<Measurement>> groups = report.groups();
-        pairs.forEach(pair -> groups.remove(pair.group()));
+        Map<String, List<Measurement>> groups = unpairedGroups(report);
         groups.values().forEach(group -> byQuestion
                 .computeIfAbsent(benchmark(group.get(0)) + group.get(0).question(), first -> new ArrayList<>())
                 .add(group));
@@ -53,7 +52,46 @@ public final class SpeedPage {
             finding = PairedTables.finding(pairs);
             text = PairedTables.TEXT + " The tables without a time ratio show throughput. " + text;
         }
+        finding += unreliability(report).map(reason -> " This result is unreliable: " + reason + ".").orElse("");
         return new ReportPage(title(report.run(), lead), text, conditions(report.run()), tables, finding, "");
+    }
+
+    /** Returns the reasons to doubt a report's results, one line each. */
+    public static List<String> warnings(Report report) {
+        List<String> warnings = new ArrayList<>();
+        unreliability(report).ifPresent(reason -> warnings.add("the results are unreliable: " + reason));
+        unpairedGroups(report).forEach((name, group) -> {
+            Measurement ours = Report.yardstick(group);
+            Optional<Measurement> best = fastestBaseline(group);
+            if (best.isPresent() && overlap(ours, best.get())) {
+                warnings.add(name + ": the error bars of " + ours.label() + " and " + best.get().label()
+                        + " overlap, so either may be faster");
+            }
+        });
+        return warnings;
+    }
+
+    private static Map<String, List<Measurement>> unpairedGroups(Report report) {
+        Map<String, List<Measurement>> groups = report.groups();
+        PairedResult.inRaw(report.raw()).forEach(pair -> groups.remove(pair.group()));
+        return groups;
+    }
+
+    /** Names the causes of error that the error bars do not show, if there are any. */
+    private static Optional<String> unreliability(Report report) {
+        List<String> reasons = new ArrayList<>();
+        if (report.run().busy()) {
+            reasons.add("the machine was busy");
+        }
+        // JMH stores one array of samples for each fork.
+        if (report.raw().findPath("rawData").size() == 1) {
+            reasons.add("only one JVM fork was measured");
+        }
+        return reasons.isEmpty() ? Optional.empty() : Optional.of(Numbers.list(reasons));
+    }
+
+    private static boolean overlap(Measurement a, Measurement b) {
+        return a.low() <= b.high() && b.low() <= a.high();
     }
 
     private static String describeBars(List<Measurement> all) {
@@ -102,8 +140,7 @@ public final class SpeedPage {
             Optional<Measurement> best = fastestBaseline(group);
             if (best.isPresent()) {
                 ratios.accept(ours.value() / best.get().value());
-                overlap |= best.get().low() <= ours.high()
-                        && ours.low() <= best.get().high();
+                overlap |= overlap(ours, best.get());
             }
         }
         Measurement ours = Report.yardstick(section.get(0));

@@ -37,6 +37,23 @@ class PagesTest {
     }
 
     @Test
+    void overlappingErrorBarsGiveAWarning() {
+        assertThat(SpeedPage.warnings(report)).isEmpty();
+        assertThat(SpeedPage.warnings(Samples.report(95, 50, 100)))
+                .containsExactly(
+                        "Tokenizers: the error bars of The parasift and The peer1 overlap, so either may be faster");
+    }
+
+    @Test
+    void storedFindingSaysThatTheMachineWasBusy(@TempDir Path folder) throws Exception {
+        Path file = folder.resolve("report.json");
+        new Report(report.run().onBusyMachine(), report.measurements(), report.raw()).write(file);
+        Report busy = Report.read(file);
+        assertThat(SpeedPage.of(busy).finding()).endsWith("This result is unreliable: the machine was busy.");
+        assertThat(SpeedPage.warnings(busy)).containsExactly("the results are unreliable: the machine was busy");
+    }
+
+    @Test
     void speedupReferencePrefersParasift() {
         Measurement peer = Samples.bar("peer", false, 9);
         Measurement fast = Samples.bar("parasift2", true, 8);
