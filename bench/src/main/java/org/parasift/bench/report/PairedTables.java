@@ -2,11 +2,11 @@ package org.parasift.bench.report;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.bench.internal.paired.PairedResult;
 import org.parasift.bench.internal.paired.Ratio;
 import org.parasift.train.report.internal.BarChart;
@@ -24,25 +24,15 @@ final class PairedTables {
 
     private PairedTables() {}
 
-    /** Summarizes each setting by the ratios to its last baseline. */
+    /** States Parasift's times on the first and last input of the first setting. */
     static String finding(List<PairedResult> results) {
-        List<String> parts = new ArrayList<>();
-        String previous = "";
-        for (List<PairedResult> setting : bySetting(results)) {
-            PairedResult last = setting.get(setting.size() - 1);
-            DoubleSummaryStatistics ratios = setting.stream()
-                    .filter(result -> result.baseline().equals(last.baseline()))
-                    .collect(
-                            Collectors.summarizingDouble(result -> result.time().value()));
-            String range = (ratios.getCount() == 1 ? "" : times(ratios.getMin()) + " to ") + times(ratios.getMax());
-            String baseline = last.baseline().equals(previous) ? "" : " the time of " + last.baseline();
-            parts.add(range + baseline + " " + last.setting());
-            previous = last.baseline();
-        }
-        long wide = results.stream().filter(result -> !result.time().precise()).count();
-        String caveat =
-                "; " + wide + " of " + results.size() + " intervals " + (wide == 1 ? "is" : "are") + " wider than ";
-        return "Including start-up, Parasift takes " + Numbers.list(parts) + (wide == 0 ? "" : caveat + TARGET) + ".";
+        List<PairedResult> setting = bySetting(results).iterator().next();
+        PairedResult first = setting.get(0);
+        List<String> times = Stream.of(first, setting.get(setting.size() - 1))
+                .map(result -> result.input() + " in " + Numbers.plain(result.ours().seconds()) + " s")
+                .distinct()
+                .toList();
+        return "Parasift cleans " + Numbers.list(times) + " " + first.setting() + ", including start-up.";
     }
 
     static List<Table> tables(List<PairedResult> results) {

@@ -30,11 +30,14 @@ class PairedTablesTest {
     }
 
     @Test
-    void findingSummarizesEachSettingAndCountsWideIntervals() {
+    void findingStatesTheTimesOfTheFirstSetting() {
         assertThat(SpeedPage.of(report).finding())
-                .isEqualTo("Including start-up, Parasift takes 0.50× to 0.90× the time of version 1 from the shell,"
-                        + " 0.60× from Python and 1.20× the time of trafilatura on web pages; 1 of 5 intervals is"
-                        + " wider than ±10%.");
+                .isEqualTo("Parasift cleans 200 articles in 1.00 s from the shell, including start-up.");
+        Ratio same = new Ratio(1, 1, 1);
+        Usage usage = new Usage(30, 0);
+        PairedResult large = new PairedResult("Job", "from Python", "9,000 articles", "v1", usage, usage, same, 3);
+        assertThat(PairedTables.finding(List.of(result("from Python", "v1", same), large)))
+                .contains("200 articles in 1.00 s and 9,000 articles in 30.0 s from Python");
     }
 
     @Test
