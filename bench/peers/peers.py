@@ -201,10 +201,12 @@ def tables(
 ) -> list[Record]:
     text = (
         "Paragraphs of English news articles, model-labelled; unsure labels are excluded. The default labels are a test"
-        " set of sites that were not used for training or tuning. Parasift runs with `--any-topic`. C4 is datatrove's"
+        " set of sites that were not used for training. They informed one setting, the margin that protects sentences"
+        " when a part of a line is removed. Parasift runs with `--any-topic`. C4 is datatrove's"
         " `C4QualityFilter`. FineWeb is that filter without its punctuation rule, followed by `FineWebQualityFilter`."
         " Both select text for language models and also discard whole articles, which counts as dropping every"
-        " paragraph. Intervals are 95%, from resampling sites."
+        " paragraph. Intervals are 95%, from resampling sites. That understates the uncertainty of a score with few"
+        " errors, so `bench blind` reports a wider interval for Parasift's on-topic recall."
     )
     html = (
         "Mean word 4-gram scores per page. Strict F1 also counts headlines, standfirsts and captions that the ground"

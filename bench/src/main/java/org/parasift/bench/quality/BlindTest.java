@@ -38,7 +38,8 @@ public final class BlindTest {
                 "English articles as other people's scrapers saved them, one from each of " + articles
                         + " random sites that are in no other data set. The labels are model-labelled. Nothing was"
                         + " trained on these sites. They informed one setting, the margin that protects sentences when"
-                        + " a part of a line is removed. Intervals are 95% intervals by article.",
+                        + " a part of a line is removed. Intervals are 95% intervals by article, widened to exact"
+                        + " binomial bounds where errors are few.",
                 "Classifier | Rows | Spam | F1 | Precision | Recall | On-topic recall | Mean F1 of sites with spam",
                 rows);
         return new ScoreReport(
