@@ -52,21 +52,21 @@ public final class TemplateBenchmark {
         List<LabelledSite> otherSites = corpora.otherLanguages();
         List<LabelledSite> otherTest = corpora.otherLanguagesTest();
         List<LabelledSite> trainingSites = corpora.recurringLines();
-        Map<String, List<RemovalCounts>> english = bySite(englishSites);
+        Map<String, List<RemovalCounts>> english = bySite(englishTest);
         List<Table> tables = List.of(
-                table(
-                        "English, development set",
-                        describe(englishSites)
-                                + " The thresholds of the templates and of the counting rule were chosen on these lines, so"
-                                + " both results are optimistically biased. Two sites supply most of the boilerplate."
-                                + BASELINES,
-                        english),
                 table(
                         "English, test set",
                         describe(englishTest)
                                 + " The model was not trained on these sites, and already finds almost all of their"
-                                + " boilerplate. Two sites supply over half of it.",
-                        bySite(englishTest)),
+                                + " boilerplate. Two sites supply over half of it."
+                                + BASELINES,
+                        english),
+                table(
+                        "English, development set",
+                        describe(englishSites)
+                                + " The thresholds of the templates and of the counting rule were chosen on these lines, so"
+                                + " both results are optimistically biased. Two sites supply most of the boilerplate.",
+                        bySite(englishSites)),
                 table(
                         "Other languages, development set",
                         describe(otherSites)
@@ -94,9 +94,9 @@ public final class TemplateBenchmark {
         String input = "model-labelled lines of articles from other people's scrapers";
         return new ScoreReport("templates", "Site templates and the drop threshold", tables, hashes, input)
                 .withFinding(
-                        "On the %d English development sites, templates change spam F1 from %.3f to %.3f, and %.2f%% of the story"
+                        "On the %d English test sites, templates change spam F1 from %.3f to %.3f, and %.2f%% of the story"
                                 + " characters are kept.",
-                        englishSites.size(), before.f1(), after.f1(), 100 * after.storyCharsKept());
+                        englishTest.size(), before.f1(), after.f1(), 100 * after.storyCharsKept());
     }
 
     /** Returns each method's counts for each site. */

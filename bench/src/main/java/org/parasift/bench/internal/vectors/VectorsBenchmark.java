@@ -110,12 +110,8 @@ public final class VectorsBenchmark {
         String input = training.size() + " English training sentences from SIB-200 (Adelani et al. 2024, CC-BY-SA-4.0)";
         return new ScoreReport("vectors", "Pretrained vectors across languages", tables, hashes, input)
                 .withFinding(
-                        "Trained on English, a classifier scores %.1f%% in %d other languages with %s, and %.1f%% with %s.",
-                        percent(classifiers.get(1), sentences(main)),
-                        main.size(),
-                        TABLES.get(1),
-                        percent(classifiers.get(0), sentences(main)),
-                        TABLES.get(0));
+                        "Trained only on English, a classifier has an accuracy of %.1f%% in %d other languages.",
+                        percent(classifiers.get(1), sentences(main)), main.size());
     }
 
     private ParagraphClassifier train(String table) {
