@@ -137,10 +137,17 @@ final class ReleaseCommand extends BaseCommand {
 
             // JMH runs first, so that the programs can use the rest of the time.
             Report library = profile.measure(
-                    new Catalog().includes(List.of("clean")), info, libraryVariants(current, other, articles), this::say);
+                    new Catalog().includes(List.of("clean")),
+                    info,
+                    libraryVariants(current, other, articles),
+                    this::say);
             Report programs =
                     run.measure(info, quick ? 1 : START_UP_ROUNDS, rule, () -> (System.nanoTime() - began) / 1e9);
-            reports.write("release-jdk" + Runtime.version().feature(), merged(library, programs, other), terminal(), this::warn);
+            reports.write(
+                    "release-jdk" + Runtime.version().feature(),
+                    merged(library, programs, other),
+                    terminal(),
+                    this::warn);
         }
     }
 

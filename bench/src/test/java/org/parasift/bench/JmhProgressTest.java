@@ -40,7 +40,8 @@ class JmhProgressTest {
     @Test
     void countIncludesParametersButNoDuplicates() {
         Catalog catalog = new Catalog();
-        assertThat(Catalog.count(catalog.includes(List.of("tokenizers.lucene", "tokenizers.lucene")))).isEqualTo(1);
+        assertThat(Catalog.count(catalog.includes(List.of("tokenizers.lucene", "tokenizers.lucene"))))
+                .isEqualTo(1);
         assertThat(Catalog.count(catalog.includes(List.of("scripts.parasift")))).isGreaterThan(1);
     }
 

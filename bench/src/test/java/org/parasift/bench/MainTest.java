@@ -115,7 +115,9 @@ class MainTest {
         Path project = Reports.root();
         System.setProperty("parasift.root", root.toString());
         try {
-            assertThat(run("tokenizers.parasift", "--text", text.toString(), "--forks", "1")).as("%s", err).isZero();
+            assertThat(run("tokenizers.parasift", "--text", text.toString(), "--forks", "1"))
+                    .as("%s", err)
+                    .isZero();
         } finally {
             System.setProperty("parasift.root", project.toString());
         }

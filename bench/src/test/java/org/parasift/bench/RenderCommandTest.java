@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.StoredReport;
 import org.parasift.bench.report.Table;
-import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.bench.report.TableValue;
+import org.parasift.bench.report.TableValue.Estimate;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 

@@ -29,7 +29,8 @@ final class PairedTables {
         List<PairedResult> setting = bySetting(results).iterator().next();
         PairedResult first = setting.get(0);
         List<String> times = Stream.of(first, setting.get(setting.size() - 1))
-                .map(result -> result.input() + " in " + Numbers.plain(result.ours().seconds()) + " s")
+                .map(result ->
+                        result.input() + " in " + Numbers.plain(result.ours().seconds()) + " s")
                 .distinct()
                 .toList();
         return "Parasift cleans " + Numbers.list(times) + " " + first.setting() + ", including start-up.";

@@ -52,7 +52,9 @@ public final class SpeedPage {
             finding = PairedTables.finding(pairs);
             text = PairedTables.TEXT + " The tables without a time ratio show throughput. " + text;
         }
-        finding += unreliability(report).map(reason -> " This result is unreliable: " + reason + ".").orElse("");
+        finding += unreliability(report)
+                .map(reason -> " This result is unreliable: " + reason + ".")
+                .orElse("");
         return new ReportPage(title(report.run(), lead), text, conditions(report.run()), tables, finding, "");
     }
 
@@ -64,8 +66,8 @@ public final class SpeedPage {
             Measurement ours = Report.yardstick(group);
             Optional<Measurement> best = fastestBaseline(group);
             if (best.isPresent() && overlap(ours, best.get())) {
-                warnings.add(name + ": the error bars of " + ours.label() + " and " + best.get().label()
-                        + " overlap, so either may be faster");
+                warnings.add(name + ": the error bars of " + ours.label() + " and "
+                        + best.get().label() + " overlap, so either may be faster");
             }
         });
         return warnings;
