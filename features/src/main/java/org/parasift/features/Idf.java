@@ -8,10 +8,14 @@ public final class Idf {
     private final Steps steps;
 
     private Idf(long[] keys, float[] weights, Steps steps) {
+        this(keys, weights, steps, KeyTable.of(keys, steps.keyBits()));
+    }
+
+    private Idf(long[] keys, float[] weights, Steps steps, KeyTable table) {
         this.keys = keys;
         this.weights = weights;
         this.steps = steps;
-        this.table = KeyTable.of(keys, steps.keyBits());
+        this.table = table;
     }
 
     /**
@@ -53,11 +57,31 @@ public final class Idf {
      * @return the rounded weights
      */
     public static Idf compact(long[] keys, float[] weights, Steps steps) {
+        return new Idf(keys.clone(), rounded(weights, steps), steps);
+    }
+
+    /**
+     * Creates quantized weights for the same features, without copying their keys or their table.
+     *
+     * @param newWeights one weight per feature, in the order of {@link #key}
+     * @param newSteps their quantization
+     * @return the new frequencies
+     * @throws IllegalArgumentException if the number of weights or of key bits differs
+     */
+    public Idf withWeights(float[] newWeights, Steps newSteps) {
+        if (newWeights.length != keys.length || newSteps.keyBits() != steps.keyBits()) {
+            throw new IllegalArgumentException(newWeights.length + " weights for keys of " + newSteps.keyBits()
+                    + " bits (expected " + keys.length + " and " + steps.keyBits() + ")");
+        }
+        return new Idf(keys, rounded(newWeights, newSteps), newSteps, table);
+    }
+
+    private static float[] rounded(float[] weights, Steps steps) {
         float[] rounded = new float[weights.length];
         for (int i = 0; i < weights.length; i++) {
             rounded[i] = steps.weight(steps.count(weights[i]));
         }
-        return new Idf(keys.clone(), rounded, steps);
+        return rounded;
     }
 
     /**

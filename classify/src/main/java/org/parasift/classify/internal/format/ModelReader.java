@@ -19,18 +19,22 @@ public final class ModelReader {
     /** Whether the bytes are known to be valid, so that {@link #defer} need not read a part to find errors in it. */
     private final boolean trusted;
 
+    /** Common to the readers of one file. */
+    private final SharedKeys sharedKeys;
+
     public ModelReader(byte[] all, int end) {
-        this(ByteBuffer.wrap(all, 0, end), false);
+        this(ByteBuffer.wrap(all, 0, end), false, new SharedKeys());
     }
 
-    private ModelReader(ByteBuffer bytes, boolean trusted) {
+    private ModelReader(ByteBuffer bytes, boolean trusted, SharedKeys sharedKeys) {
+        this.sharedKeys = sharedKeys;
         this.bytes = bytes;
         this.trusted = trusted;
     }
 
     /** Returns a reader of the remaining bytes that defers parts. Only for the built-in model, which the build validates. */
     public ModelReader trusted() {
-        return new ModelReader(bytes.slice(), true);
+        return new ModelReader(bytes.slice(), true, sharedKeys);
     }
 
     boolean isTrusted() {
@@ -53,7 +57,7 @@ public final class ModelReader {
         skip.accept(this);
         ByteBuffer skipped = bytes.slice(start, bytes.position() - start);
         return new Lazy<>(() -> {
-            ModelReader from = new ModelReader(skipped.duplicate(), true);
+            ModelReader from = new ModelReader(skipped.duplicate(), true, sharedKeys);
             T part = read.apply(from);
             from.end("a deferred part");
             return part;
@@ -80,6 +84,15 @@ public final class ModelReader {
         bytes.position(at - bytes.arrayOffset());
     }
 
+    SharedKeys sharedKeys() {
+        return sharedKeys;
+    }
+
+    /** Returns a view of the bytes that have not been read. */
+    ByteBuffer rest() {
+        return bytes.slice();
+    }
+
     boolean hasMore() {
         return bytes.hasRemaining();
     }
@@ -89,7 +102,7 @@ public final class ModelReader {
         need(size, 1, what);
         ByteBuffer slice = bytes.slice(bytes.position(), size);
         skip(size);
-        return new ModelReader(slice, trusted);
+        return new ModelReader(slice, trusted, sharedKeys);
     }
 
     int readByte(String what) {

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.format;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -136,13 +137,26 @@ public final class WeightSections {
             throw new ModelFormatException("idf from " + steps.least() + " in steps of " + steps.step());
         }
         int rows = from.readCount(2, "idf");
+        ByteBuffer stored = from.rest();
+        Optional<SharedKeys.Table> same = from.sharedKeys().find(rows, keyBits, stored);
+        if (same.isPresent()) {
+            from.skip(same.get().keys().limit());
+            return same.get().idf().withWeights(readIdfWeights(rows, steps, from), steps);
+        }
         long[] keys = readKeys(rows, keyBits, from);
+        stored.limit(stored.limit() - from.rest().limit());
+        Idf idf = Idf.compact(keys, readIdfWeights(rows, steps, from), steps);
+        from.sharedKeys().add(idf, stored);
+        return idf;
+    }
+
+    private static float[] readIdfWeights(int rows, Idf.Steps steps, ModelReader from) {
         byte[] counts = from.readBytes(rows, "idf weights");
         float[] weights = new float[rows];
         for (int i = 0; i < rows; i++) {
             weights[i] = steps.weight(counts[i] & 0xFF);
         }
-        return Idf.compact(keys, weights, steps);
+        return weights;
     }
 
     /** Skips a valid idf and returns its size. */
