@@ -221,6 +221,9 @@ public sealed interface Document {
 
         private Map<String, String> siteFields(Optional<JsonNode> json, Map<String, String> members) {
             Map<String, String> fields = new LinkedHashMap<>(members);
+            if (json.isPresent() && origin.rows().isEmpty() && NestedFields.isFlat(json.get())) {
+                return fields;
+            }
             origin.json().ifPresent(object -> NestedFields.add(json.orElseThrow(), object.path(), fields));
             NestedFields.addRow(members, textName(), fields);
             return fields;

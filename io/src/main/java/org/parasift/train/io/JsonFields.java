@@ -10,8 +10,8 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.json.JsonTrees;
 
 /**
  * Finds the id, text and other fields in the JSON objects of one file. The text is in the requested field, or else in the one
@@ -37,14 +38,14 @@ final class JsonFields {
     /** The number of distinct sets of member names that are cached. */
     private static final int MAX_FORMS = 1000;
 
-    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+    private static final JsonFactory JSON = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
                     .maxNestingDepth(MAX_NESTING)
                     .build())
-            .build());
+            .build();
 
     private final FieldNames names;
     private final String textName;
@@ -157,8 +158,9 @@ final class JsonFields {
             lastPath = found.text() == null ? lastPath : otherText();
         } else if (found.wrong().equals(notAString(true))) {
             // The text field is an object such as {"value": "…", "language": "en"}.
-            List<String> path = locate(
-                            JSON.createObjectNode().set(textName, tree(object).get(textName)))
+            List<String> path = locate(JsonNodeFactory.instance
+                            .objectNode()
+                            .set(textName, tree(object).get(textName)))
                     .path();
             otherText = path.size() > 1 ? path : List.of();
             found = otherText.isEmpty() ? found : parse(object);
@@ -204,7 +206,8 @@ final class JsonFields {
                     if (value == JsonToken.VALUE_NULL || (value == JsonToken.VALUE_NUMBER_FLOAT && parser.isNaN())) {
                         return new Found(missing.id(), "", start, start + parser.getTextLength(), "");
                     }
-                    if (value == JsonToken.START_ARRAY && JsonParagraphs.isEmpty(parser.readValueAsTree())) {
+                    if (value == JsonToken.START_ARRAY
+                            && JsonParagraphs.isEmpty(JsonTrees.mapper().readTree(parser))) {
                         int end = (int) parser.currentLocation().getCharOffset();
                         return new Found(missing.id(), "", start, end, "");
                     }
@@ -345,7 +348,7 @@ final class JsonFields {
             String text = parser.getText();
             if (value.isStructStart()) {
                 String name = String.valueOf(parser.currentName());
-                JsonNode parts = parser.readValueAsTree();
+                JsonNode parts = JsonTrees.mapper().readTree(parser);
                 text = requested ? JsonParagraphs.ofText(parts) : JsonParagraphs.of(name, parts);
             }
             int end = (int) parser.currentLocation().getCharOffset();
@@ -470,12 +473,13 @@ final class JsonFields {
     }
 
     static JsonParser parser(String json) throws IOException {
-        return JSON.getFactory().createParser(json);
+        return JSON.createParser(json);
     }
 
     static JsonNode tree(String object) {
-        try {
-            return JSON.readTree(object);
+        try (JsonParser parser = parser(object)) {
+            parser.nextToken();
+            return JsonTrees.read(parser, () -> JsonTrees.mapper().reader());
         } catch (IOException e) {
             throw broken(e);
         }
@@ -483,10 +487,11 @@ final class JsonFields {
 
     /** Like {@link #tree}, but numbers keep their digits when the tree is written again. */
     static JsonNode exactTree(String object) {
-        try {
-            return JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-                    .readTree(object);
+        try (JsonParser parser = parser(object)) {
+            parser.nextToken();
+            return JsonTrees.read(parser, () -> JsonTrees.mapper()
+                    .reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES));
         } catch (IOException e) {
             throw broken(e);
         } catch (NumberFormatException e) {

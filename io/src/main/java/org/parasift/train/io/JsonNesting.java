@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.json.JsonTrees;
 
 /**
  * Finds articles nested inside a JSON object, so that each is either read or reported. Not thread-safe.
@@ -64,7 +65,7 @@ record JsonNesting(JsonFields fields) {
             depth += token == JsonToken.START_ARRAY ? 1 : token == JsonToken.END_ARRAY ? -1 : 0;
             if (token == JsonToken.START_OBJECT) {
                 starts.add((int) parser.currentTokenLocation().getCharOffset());
-                JsonNode object = parser.readValueAsTree();
+                JsonNode object = JsonTrees.mapper().readTree(parser);
                 texts = texts || containsText(object, true);
                 inObjects += texts ? 0 : unreadTexts(object, depth > 0);
             } else if (token == JsonToken.VALUE_STRING

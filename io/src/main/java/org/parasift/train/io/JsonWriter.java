@@ -3,8 +3,8 @@ package org.parasift.train.io;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
+import org.parasift.io.internal.json.JsonTrees;
 
 /**
  * Writes JSON: an object on one line, field by field, or a whole tree indented.
@@ -14,8 +14,6 @@ import java.util.List;
  * </pre>
  */
 public final class JsonWriter {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
-
     private final StringBuilder json = new StringBuilder("{");
 
     /** Adds a string. */
@@ -51,7 +49,7 @@ public final class JsonWriter {
     public static String indented(Object value) {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));
         try {
-            return MAPPER.writer(printer).writeValueAsString(value) + "\n";
+            return JsonTrees.mapper().writer(printer).writeValueAsString(value) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("plain values are always JSON", e);
         }

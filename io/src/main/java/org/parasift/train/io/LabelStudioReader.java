@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.json.JsonTrees;
 import org.parasift.io.internal.json.JsonValues;
 
 /**
@@ -54,7 +55,7 @@ final class LabelStudioReader extends DataReader {
             if (parser.nextToken() == JsonToken.START_ARRAY) {
                 parser.nextToken();
             }
-            JsonNode task = parser.readValueAsTree();
+            JsonNode task = JsonTrees.mapper().readTree(parser);
             return task != null
                     && task.path("data").isObject()
                     && annotations(task).isArray();

@@ -41,6 +41,21 @@ public final class NestedFields {
         return isMetadata(name) || name.equalsIgnoreCase(SOURCE);
     }
 
+    /** Returns whether a record certainly has no nested field: no object, no serialized one and no dotted name. */
+    public static boolean isFlat(JsonNode record) {
+        for (Map.Entry<String, JsonNode> member : record.properties()) {
+            String name = member.getKey();
+            JsonNode value = member.getValue();
+            if (value.isObject()
+                    || name.indexOf('.') >= 0
+                    || isMetadata(name)
+                    || (name.equalsIgnoreCase(SOURCE) && value.asText().indexOf('{') >= 0)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Adds the nested strings of a record; {@code text} has the names that lead to its text. */
     public static void add(JsonNode record, List<String> text, Map<String, String> fields) {
         Deque<JsonNode> around = new ArrayDeque<>();

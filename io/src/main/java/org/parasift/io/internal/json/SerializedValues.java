@@ -11,11 +11,14 @@ import java.util.regex.Pattern;
 
 /** Parses a list or object that was stored in a string, as JSON or as Python prints it. */
 public final class SerializedValues {
-    private static final ObjectMapper LISTS = JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
-            .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .build();
+    /** Is loaded on first use, because few inputs have such values. */
+    private static final class Lists {
+        static final ObjectMapper MAPPER = JsonMapper.builder()
+                .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
+                .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .build();
+    }
 
     private static final Pattern LIST = Pattern.compile("\\s*+(?:\\[\\s*+\\{?|\\{)\\s*+['\"]");
 
@@ -36,7 +39,7 @@ public final class SerializedValues {
             String json = PYTHON_CONSTANT
                     .matcher(PYTHON_HEX.matcher(value).replaceAll("\\\\u00$1"))
                     .replaceAll(token -> token.group(1) == null ? "$0" : "null");
-            return Optional.of(LISTS.readTree(json));
+            return Optional.of(Lists.MAPPER.readTree(json));
         } catch (JsonProcessingException e) {
             return Optional.empty(); // prose in brackets
         }

@@ -20,7 +20,8 @@ record EarlierResult(int start, int end, boolean foreign) {
     static Optional<EarlierResult> in(JsonObject json) {
         String line = json.line();
         String key = '"' + MEMBER + '"';
-        if (!line.contains(key)) {
+        // The text is most of the line, and cannot hold a member of the record.
+        if (line.lastIndexOf(key, json.start()) < 0 && line.indexOf(key, json.end()) < 0) {
             return Optional.empty();
         }
         int depth = 0;
