@@ -3,6 +3,8 @@ package org.parasift.classify;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.parasift.classify.internal.template.ArticleFilter;
 import org.parasift.classify.internal.template.ArticleLines;
 import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
@@ -100,16 +102,22 @@ public final class TemplateLearner {
      */
     public Result learn(Source source) throws IOException {
         Candidates candidates = new Candidates();
+        ArticleFilter flattened = new ArticleFilter();
         LineCounter.Totals totals;
         try (LineCounter counter = new LineCounter()) {
-            source.read(new Reader((site, article, own) -> counter.add(ArticleLines.of(site, article))));
+            source.read(new Reader(
+                    article -> restore(article, flattened),
+                    (site, article, own) -> counter.add(ArticleLines.of(site, article))));
             totals = counter.finish(candidates::add);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
         ExampleArticles examples = candidates.exampleArticles();
         if (!examples.isEmpty()) {
-            source.read(new Reader((site, article, own) -> {
+            // Most articles lack no line break, which need not be found out twice.
+            UnaryOperator<Article> restore =
+                    article -> flattened.mayContain(article) ? classifier.restoreLineBreaks(article) : article;
+            source.read(new Reader(restore, (site, article, own) -> {
                 if (examples.contains(site, article)) {
                     List<Verdict> verdicts = own.forSite(() -> site).classify(article);
                     examples.observe(site, article, verdicts, dropLabel()).forEach(candidates::observe);
@@ -127,6 +135,15 @@ public final class TemplateLearner {
                 candidates.omitted());
     }
 
+    @SuppressWarnings("ReferenceEquality") // an article that lacks no line break is returned as it is
+    private Article restore(Article article, ArticleFilter flattened) {
+        Article restored = classifier.restoreLineBreaks(article);
+        if (restored != article) {
+            flattened.add(article);
+        }
+        return restored;
+    }
+
     private String dropLabel() {
         return classifier.model().policy().dropLabel();
     }
@@ -137,15 +154,17 @@ public final class TemplateLearner {
     }
 
     private final class Reader implements Sink {
+        private final UnaryOperator<Article> restoreLineBreaks;
         private final Step step;
 
-        Reader(Step step) {
+        Reader(UnaryOperator<Article> restoreLineBreaks, Step step) {
+            this.restoreLineBreaks = restoreLineBreaks;
             this.step = step;
         }
 
         @Override
         public void add(String site, Article article) {
-            step.accept(site, classifier.restoreLineBreaks(article), classifier);
+            step.accept(site, restoreLineBreaks.apply(article), classifier);
         }
 
         @Override
