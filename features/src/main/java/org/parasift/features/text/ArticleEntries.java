@@ -19,9 +19,7 @@ public final class ArticleEntries {
         isStandard = tokenizer.tailorings().isEmpty();
         table.trim();
         entries = Buffers.fit(entries, tokens.size());
-        for (int token = 0; token < tokens.size(); token++) {
-            entries[token] = table.find(tokens.hash(token));
-        }
+        table.findAll(tokens, entries);
     }
 
     public ArticleText text() {

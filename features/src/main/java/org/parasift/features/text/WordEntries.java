@@ -2,6 +2,7 @@ package org.parasift.features.text;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.parasift.token.Tokens;
 
 /**
  * Remembers what the parts of a model know about each word, from one article to the next. One lookup of a token's hash
@@ -74,6 +75,23 @@ public final class WordEntries {
         int slot = slot(hash);
         int entry = slots[slot];
         return entry != 0 ? entry : add(hash, slot);
+    }
+
+    /** Finds the entry of every token. The first probes run without branches, so that their cache misses overlap. */
+    void findAll(Tokens tokens, int[] entries) {
+        int size = tokens.size();
+        for (int token = 0; token < size; token++) {
+            entries[token] = slots[(int) tokens.hash(token) & (slots.length - 1)];
+        }
+        for (int token = 0; token < size; token++) {
+            long difference = values[entries[token]] ^ tokens.hash(token);
+            entries[token] &= (int) (~(difference | -difference) >> 63);
+        }
+        for (int token = 0; token < size; token++) {
+            if (entries[token] == 0) {
+                entries[token] = find(tokens.hash(token));
+            }
+        }
     }
 
     private int slot(long hash) {

@@ -49,12 +49,9 @@ public record Network(SubwordVectors vectors, QuantizedRows embeddings, Layers l
     /** Writes the inputs of a unit, given the thread's sum for the {@link #embeddings}. */
     public void embed(EncodedUnit unit, RowSum sum, float[] into) {
         int size = embeddings.columns();
-        int rows = embeddings.rows();
         Arrays.fill(into, 0, EncodedUnit.BAGS * size, 0);
         for (int bag = 0; bag < EncodedUnit.BAGS; bag++) {
-            for (int feature = unit.bagStart(bag); feature < unit.bagEnd(bag); feature++) {
-                sum.add(unit.row(feature, rows));
-            }
+            sum.addBag(unit, bag);
             sum.moveTo(into, bag * size, unit.bagWeight(bag));
         }
         System.arraycopy(unit.numbers(), 0, into, EncodedUnit.BAGS * size, unit.numbers().length);

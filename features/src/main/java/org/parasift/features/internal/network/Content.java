@@ -29,6 +29,9 @@ final class Content implements Subwords.Sink {
     /** In the entry of a word without a vector. */
     private static final long NO_VECTOR = 1;
 
+    /** In the entry of a word below {@link #MIN_WEIGHT}. No other entry is negative. */
+    private static final long FUNCTION_WORD = -1;
+
     private final SubwordVectors vectors;
     private final Subwords subwords;
     private final RowSum sum;
@@ -94,32 +97,47 @@ final class Content implements Subwords.Sink {
         if (article != null) {
             article.table().use(Field.VECTOR, vectors);
         }
-        for (int t = symbols.firstToken; t < end && words < MAX_WORDS; t++) {
-            long known = article == null ? rowAndWeight(tokens.hash(t)) : rowAndWeight(article, t);
-            float weight = Float.intBitsToFloat((int) known);
-            if (known == NO_VECTOR) {
-                if (tokens.kind(t) != TokenKind.NUMBER) {
-                    addWord(symbols.stem(t), tokens.start(t), RARE_WORD);
-                }
-            } else if (weight >= MIN_WEIGHT) {
-                addWord(symbols.stem(t), tokens.start(t), weight * weight);
-                sum.add((int) (known >>> Integer.SIZE) - 1);
+        // The function words are sorted out first, because a branch on each word's weight would be mispredicted.
+        for (int first = symbols.firstToken; first < end && words < MAX_WORDS; first += Long.SIZE) {
+            long selected = 0;
+            for (int t = Math.min(end, first + Long.SIZE) - 1; t >= first; t--) {
+                long known = article == null ? rowAndWeight(tokens.hash(t)) : rowAndWeight(article, t);
+                selected = selected << 1 | ~known >>> 63;
             }
+            for (; selected != 0 && words < MAX_WORDS; selected &= selected - 1) {
+                int t = first + Long.numberOfTrailingZeros(selected);
+                addWholeWord(symbols, t, article == null ? rowAndWeight(tokens.hash(t)) : rowAndWeight(article, t));
+            }
+        }
+    }
+
+    private void addWholeWord(Symbols symbols, int token, long known) {
+        if (known != NO_VECTOR) {
+            float weight = Float.intBitsToFloat((int) known);
+            addWord(symbols.stem(token), symbols.tokens.start(token), weight * weight);
+            sum.add((int) (known >>> Integer.SIZE) - 1);
+        } else if (symbols.tokens.kind(token) != TokenKind.NUMBER) {
+            addWord(symbols.stem(token), symbols.tokens.start(token), RARE_WORD);
         }
     }
 
     private long rowAndWeight(ArticleEntries article, int token) {
         WordEntries table = article.table();
         int entry = article.entries()[token];
-        if (table.get(entry, Field.VECTOR) == WordEntries.UNKNOWN) {
-            table.set(entry, Field.VECTOR, rowAndWeight(article.text().tokens().hash(token)));
+        long known = table.get(entry, Field.VECTOR);
+        if (known == WordEntries.UNKNOWN) {
+            known = rowAndWeight(article.text().tokens().hash(token));
+            table.set(entry, Field.VECTOR, known);
         }
-        return table.get(entry, Field.VECTOR);
+        return known;
     }
 
-    /** Returns a word's row plus 1 in the high half and its weight in the low half, or {@link #NO_VECTOR}. */
+    /** Returns a word's row plus 1 in the high half and its weight in the low half, unless a constant applies. */
     private long rowAndWeight(long hash) {
         int row = vectors.weights().table().row(hash);
+        if (row >= 0 && vectors.weights().weight(row) < MIN_WEIGHT) {
+            return FUNCTION_WORD;
+        }
         int weight = Float.floatToRawIntBits(vectors.weights().weight(row));
         return row < 0 ? NO_VECTOR : (row + 1L) << Integer.SIZE | Integer.toUnsignedLong(weight);
     }

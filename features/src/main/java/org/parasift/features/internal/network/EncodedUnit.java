@@ -17,18 +17,22 @@ public final class EncodedUnit {
 
     private final float[] numbers;
     private final int[] bagEnds;
-    private int[] hashes;
+    private final int[] hashes;
 
-    /** The start and end of each feature's text. */
-    private int[] ranges;
+    /** The start of each feature's text in the high half, and its end in the low half. */
+    private final long[] ranges;
 
     private int size;
 
     EncodedUnit(int vectorSize) {
-        this(new float[Input.COUNT + vectorSize], new int[BAGS], new int[64], new int[128]);
+        this(
+                new float[Input.COUNT + vectorSize],
+                new int[BAGS],
+                new int[UnitWording.MAX_FEATURES],
+                new long[UnitWording.MAX_FEATURES]);
     }
 
-    private EncodedUnit(float[] numbers, int[] bagEnds, int[] hashes, int[] ranges) {
+    private EncodedUnit(float[] numbers, int[] bagEnds, int[] hashes, long[] ranges) {
         this.numbers = numbers;
         this.bagEnds = bagEnds;
         this.hashes = hashes;
@@ -37,7 +41,7 @@ public final class EncodedUnit {
 
     /** Returns a compact copy for training, without the offsets of the features. */
     public EncodedUnit copy() {
-        return new EncodedUnit(numbers.clone(), bagEnds.clone(), Arrays.copyOf(hashes, bagEnd(SHAPES)), new int[0]);
+        return new EncodedUnit(numbers.clone(), bagEnds.clone(), Arrays.copyOf(hashes, bagEnd(SHAPES)), new long[0]);
     }
 
     /** Returns the value of each {@link Input}, followed by the pretrained vector. The array is not a copy. */
@@ -75,7 +79,8 @@ public final class EncodedUnit {
 
     /** Returns the text of a feature, given the characters that the unit was encoded from. */
     public String text(int feature, char[] chars) {
-        return new String(chars, ranges[2 * feature], ranges[2 * feature + 1] - ranges[2 * feature]);
+        int start = (int) (ranges[feature] >>> Integer.SIZE);
+        return new String(chars, start, (int) ranges[feature] - start);
     }
 
     void clear() {
@@ -84,13 +89,17 @@ public final class EncodedUnit {
     }
 
     void add(long key, int start, int end) {
-        if (size == hashes.length) {
-            hashes = Arrays.copyOf(hashes, 2 * size);
-            ranges = Arrays.copyOf(ranges, 4 * size);
-        }
-        ranges[2 * size] = start;
-        ranges[2 * size + 1] = end;
-        hashes[size++] = (int) (key >>> Integer.SIZE);
+        put(size++, key, start, end);
+    }
+
+    /** Writes a feature, which counts only once {@link #setSize} includes it. */
+    void put(int feature, long key, int start, int end) {
+        ranges[feature] = (long) start << Integer.SIZE | end;
+        hashes[feature] = (int) (key >>> Integer.SIZE);
+    }
+
+    void setSize(int features) {
+        size = features;
     }
 
     void endBag(int bag) {

@@ -98,10 +98,12 @@ final class Symbols {
         }
         WordEntries table = article.table();
         int entry = article.entries()[token];
-        if (table.get(entry, Field.STEM) == WordEntries.UNKNOWN) {
-            table.set(entry, Field.STEM, stem(chars, tokens.start(token), tokens.end(token)));
+        long stem = table.get(entry, Field.STEM);
+        if (stem == WordEntries.UNKNOWN) {
+            stem = stem(chars, tokens.start(token), tokens.end(token));
+            table.set(entry, Field.STEM, stem);
         }
-        return table.get(entry, Field.STEM);
+        return stem;
     }
 
     /** Returns how many symbols have the shape of a token, or are a mark up to the full stop in ASCII. */
@@ -109,8 +111,9 @@ final class Symbols {
         return counts[shape];
     }
 
-    boolean hasLongerThanStem(int symbol) {
-        return shapes[symbol] < NUMBER && ends[symbol] - starts[symbol] > STEM;
+    /** Returns 1 for a word that is longer than its stem, and otherwise 0. A branch would be mispredicted. */
+    int countLongerThanStem(int symbol) {
+        return ((shapes[symbol] - NUMBER) & (STEM - ends[symbol] + starts[symbol])) >>> 31;
     }
 
     private void tokenize(int start, int end) {
@@ -124,7 +127,9 @@ final class Symbols {
     private void addRange(int start, int end, int first) {
         int at = start;
         for (int t = first; t < endToken; t++) {
-            addMarks(at, tokens.start(t));
+            if (tokens.start(t) != at + 1 || chars[at] != ' ') {
+                addMarks(at, tokens.start(t));
+            }
             stems[size] = stem(t);
             addToken(t);
             at = tokens.end(t);

@@ -11,6 +11,9 @@ final class UnitWording {
     private static final int EDGE_WORDS = 3;
     private static final int EDGE_SHAPES = 5;
 
+    /** A word has up to three features, and each edge also has a pair of words. */
+    static final int MAX_FEATURES = 3 * (FIRST_WORDS + LAST_WORDS) + 2 * (EDGE_WORDS + 1) + 2 * EDGE_SHAPES;
+
     // Each kind of feature has its own keys.
     private static final long WORD = 1;
     private static final long STEM = 2;
@@ -23,8 +26,8 @@ final class UnitWording {
 
     static void encode(Symbols symbols, EncodedUnit unit) {
         int head = Math.min(symbols.size, FIRST_WORDS);
-        addWords(symbols, 0, head, unit);
-        addWords(symbols, Math.max(head, symbols.size - LAST_WORDS), symbols.size, unit);
+        int size = addWords(symbols, 0, head, unit, 0);
+        unit.setSize(addWords(symbols, Math.max(head, symbols.size - LAST_WORDS), symbols.size, unit, size));
         unit.endBag(EncodedUnit.WORDS);
         addEdges(symbols, unit);
         unit.endBag(EncodedUnit.EDGES);
@@ -33,19 +36,27 @@ final class UnitWording {
         countShapes(symbols, unit);
     }
 
-    private static void addWords(Symbols symbols, int from, int to, EncodedUnit unit) {
+    /** Writes features from an index on, and returns the index after them. */
+    private static int addWords(Symbols symbols, int from, int to, EncodedUnit unit, int first) {
+        int size = first;
+        long previous = 0;
+        int previousStart = 0;
         for (int i = from; i < to; i++) {
             int start = symbols.starts[i];
             int end = symbols.ends[i];
-            long word = mix(WORD, symbols.keys[i]);
-            unit.add(word, start, end);
-            if (symbols.hasLongerThanStem(i)) {
-                unit.add(mix(STEM, symbols.stems[i]), start, end);
+            long key = symbols.keys[i];
+            long stem = symbols.stems[i];
+            int stems = symbols.countLongerThanStem(i);
+            if (i > from) {
+                unit.put(size++, mix(previous, key), previousStart, end);
             }
-            if (i + 1 < to) {
-                unit.add(mix(word, symbols.keys[i + 1]), start, symbols.ends[i + 1]);
-            }
+            previous = mix(WORD, key);
+            previousStart = start;
+            unit.put(size, previous, start, end);
+            unit.put(size + 1, mix(STEM, stem), start, end); // the next feature overwrites the stem of a short word
+            size += 1 + stems;
         }
+        return size;
     }
 
     private static void addEdges(Symbols symbols, EncodedUnit unit) {
