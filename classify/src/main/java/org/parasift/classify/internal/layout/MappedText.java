@@ -5,7 +5,9 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.segmenter.Words;
+import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.features.text.Chars;
+import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
 
 /** A text that was derived from a source, with the source offset of each character. Immutable. */
@@ -22,15 +24,19 @@ final class MappedText {
     /** Null if the text is a copy of the source from {@link #start} on. */
     private final int @Nullable [] offsets;
 
-    private MappedText(String text, int start, int @Nullable [] offsets) {
+    /** The flags of {@link Punctuation}. Only a text that has been changed has all of them. */
+    private final int punctuation;
+
+    private MappedText(String text, int start, int @Nullable [] offsets, int punctuation) {
+        this.punctuation = punctuation;
         this.text = text;
         this.start = start;
         this.offsets = offsets;
     }
 
-    /** Returns a range of the source. */
-    static MappedText copyOf(String source, int start, int end) {
-        return new MappedText(source.substring(start, end), start, null);
+    /** Returns a range of the source, given its characters too. */
+    static MappedText copyOf(String source, char[] chars, int start, int end) {
+        return new MappedText(source.substring(start, end), start, null, Punctuation.in(chars, start, end));
     }
 
     /** Joins the lines of one paragraph. */
@@ -51,6 +57,16 @@ final class MappedText {
         return text;
     }
 
+    /** Returns false if the text certainly lacks a kind of {@link Punctuation}. */
+    boolean mayHave(int flag) {
+        return (punctuation & flag) != 0;
+    }
+
+    /** Returns whether the text is known to equal a line of the source. */
+    boolean isCopyOf(Paragraph line) {
+        return punctuation != Punctuation.ANY && start == line.start() && text.length() == line.length();
+    }
+
     /** Returns the source offset of a character. */
     int offset(int index) {
         return offsets == null ? start + index : offsets[index];
@@ -58,7 +74,7 @@ final class MappedText {
 
     /** Returns a copy with other characters in the same places. */
     MappedText with(String replacement) {
-        return new MappedText(replacement, start, offsets);
+        return new MappedText(replacement, start, offsets, Punctuation.ANY);
     }
 
     /** Returns a copy without the characters at some indexes. */
@@ -123,7 +139,7 @@ final class MappedText {
 
         MappedText build() {
             trimEnd();
-            return new MappedText(text.toString(), 0, Arrays.copyOf(offsets, text.length()));
+            return new MappedText(text.toString(), 0, Arrays.copyOf(offsets, text.length()), Punctuation.ANY);
         }
     }
 }

@@ -96,7 +96,7 @@ final class MarkdownPassages {
     /** Adds a line that has only syntax, which the model knows as a separator. */
     private int addVerbatim(int line) {
         Paragraph own = lines.get(line);
-        passages.add(new Passage(List.of(own), MappedText.copyOf(article.text(), own.start(), own.end()), Kind.TEXT));
+        passages.add(new Passage(List.of(own), visible.verbatim(own), Kind.TEXT));
         return line + 1;
     }
 

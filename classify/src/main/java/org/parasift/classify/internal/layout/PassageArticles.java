@@ -11,7 +11,7 @@ final class PassageArticles {
 
     /** Returns an article with one paragraph per text, each from a passage. That is the source if nothing has changed. */
     static Article of(Article source, List<Passage> passages, List<String> texts) {
-        if (isUnchanged(source, texts)) {
+        if (isUnchanged(source, passages, texts)) {
             return source;
         }
         int start = 0;
@@ -31,13 +31,17 @@ final class PassageArticles {
         return new Article(source.id(), String.join("\n", texts), paragraphs);
     }
 
-    private static boolean isUnchanged(Article source, List<String> texts) {
+    private static boolean isUnchanged(Article source, List<Passage> passages, List<String> texts) {
         if (texts.size() != source.paragraphs().size()) {
             return false;
         }
         for (Paragraph line : source.paragraphs()) {
             String text = texts.get(line.index());
-            if (text.length() != line.length() || !source.text().startsWith(text, line.start())) {
+            MappedText visible = passages.get(line.index()).visible();
+            boolean isEqual = visible.isCopyOf(line)
+                    ? text.equals(visible.text())
+                    : text.length() == line.length() && source.text().startsWith(text, line.start());
+            if (!isEqual) {
                 return false;
             }
         }

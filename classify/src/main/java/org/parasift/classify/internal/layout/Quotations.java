@@ -3,11 +3,11 @@ package org.parasift.classify.internal.layout;
 import java.util.BitSet;
 import org.parasift.classify.internal.segmenter.ParagraphDivider;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
+import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.features.text.Chars;
 
 /** Gives quoted speech the double quotation marks that the models know best, whatever its style. */
 final class Quotations {
-    private static final String OTHER_MARKS = "„‚«»‹›「";
     private static final String OPENING_MARKS = "\"“'‘";
     private static final String BEFORE_OPENING = ":([—–";
     private static final String PUNCTUATION = ".,!?…";
@@ -23,7 +23,12 @@ final class Quotations {
     /** Replaces the marks of a paragraph. The result is the same object if nothing changes. */
     @SuppressWarnings("ReferenceEquality") // a text without single marks is returned as it is
     static MappedText withDoubleMarks(MappedText paragraph) {
-        MappedText result = hasOtherMarks(paragraph.text()) ? replaceOtherMarks(paragraph) : paragraph;
+        if (!paragraph.mayHave(Punctuation.OTHER_QUOTE | Punctuation.SINGLE_QUOTE)) {
+            return paragraph;
+        }
+        MappedText result = paragraph.mayHave(Punctuation.OTHER_QUOTE) && hasOtherMarks(paragraph.text())
+                ? replaceOtherMarks(paragraph)
+                : paragraph;
         String text = result.text();
         String replaced = hasOpening(text, '\'') || hasOpening(text, '‘') ? replaceSingleMarks(text) : text;
         return replaced == text ? result : result.with(replaced);
@@ -41,7 +46,7 @@ final class Quotations {
 
     private static boolean hasOtherMarks(String text) {
         for (int at = 0; at < text.length(); at++) {
-            if (text.charAt(at) >= '«' && OTHER_MARKS.indexOf(text.charAt(at)) >= 0) {
+            if (text.charAt(at) >= '«' && Punctuation.OTHER_QUOTES.indexOf(text.charAt(at)) >= 0) {
                 return true;
             }
         }

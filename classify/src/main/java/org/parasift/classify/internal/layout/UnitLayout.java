@@ -22,6 +22,9 @@ public record UnitLayout(Layout layout, List<Span> spans, List<Piece> pieces, Bi
 
     /** Returns whether a line has no text that is scored, and takes the result of another line. */
     public boolean isDependent(int line) {
+        if (spans.get(spans.size() - 1).line() == spans.size() - 1) { // one span per line
+            return spans.get(line).role() == Span.Role.DEPENDENT;
+        }
         int first = Search.first(spans, span -> span.line() >= line);
         int end = Search.first(spans, span -> span.line() > line);
         return spans.get(first).role() != Span.Role.CONTENT

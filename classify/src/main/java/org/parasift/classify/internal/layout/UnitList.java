@@ -11,6 +11,7 @@ import org.parasift.classify.internal.layout.Span.Role;
 import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
+import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -70,8 +71,12 @@ final class UnitList {
             hasHeadline = true;
         }
         String text = passage.text().substring(piece.start(), piece.end());
-        texts.add(Quotations.straightened(
-                passage.kind() == Passage.Kind.QUOTATION ? Quotations.ofBlockQuote(text) : text));
+        if (passage.kind() == Passage.Kind.QUOTATION) {
+            text = Quotations.straightened(Quotations.ofBlockQuote(text));
+        } else if (passage.visible().mayHave(Punctuation.CURLY_DOUBLE_QUOTE)) {
+            text = Quotations.straightened(text);
+        }
+        texts.add(text);
         passages.add(passage);
         pieces.add(piece);
     }

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.layout;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.text.LineGroups;
 import org.parasift.classify.internal.text.LineJoiner;
+import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -39,9 +41,10 @@ public final class UnitReader {
         Article lines = divides ? LiteralBreaks.replace(source) : source;
         Markdown markdown = Markdown.read(lines.text());
         MarkdownLines structure = new MarkdownLines(lines, markdown);
-        VisibleText visible = new VisibleText(lines, markdown);
+        char[] chars = lines.text().toCharArray();
+        VisibleText visible = new VisibleText(lines, chars, markdown);
         MarkdownPassages found = new MarkdownPassages(lines, markdown, structure, visible);
-        List<Passage> passages = normalized(lines, found.passages());
+        List<Passage> passages = normalized(chars.clone(), found.passages());
         if (!structure.isWrapped()) {
             passages = joined(lines, passages);
         }
@@ -91,8 +94,7 @@ public final class UnitReader {
         return RestoredLines.of(source, layout);
     }
 
-    private static List<Passage> normalized(Article lines, List<Passage> passages) {
-        char[] chars = lines.text().toCharArray();
+    private static List<Passage> normalized(char[] chars, List<Passage> passages) {
         if (Tokenizer.normalize(chars, 0, chars.length) == chars.length) {
             return passages;
         }
@@ -103,12 +105,17 @@ public final class UnitReader {
 
     /** Joins the lines that the syntax does not explain: wrapped plain text, sentences broken at links, and plain tables. */
     private List<Passage> joined(Article lines, List<Passage> passages) {
-        List<String> texts = passages.stream().map(Passage::text).toList();
+        String[] texts = new String[passages.size()];
+        for (int index = 0; index < texts.length; index++) {
+            texts[index] = passages.get(index).text();
+        }
         LineGroups groups = new LineGroups(
                 PassageArticles.firstLines(lines, passages),
-                PassageArticles.of(lines, passages, texts),
+                PassageArticles.of(lines, passages, Arrays.asList(texts)),
+                texts,
                 joiner,
-                index -> !passages.get(index).kind().isProse());
+                index -> !passages.get(index).kind().isProse(),
+                index -> passages.get(index).visible().mayHave(Punctuation.CELL_BORDER));
         Map<Integer, List<Passage>> byFirst = new HashMap<>();
         for (int index = 0; index < passages.size(); index++) {
             if (groups.first(index) != index) {

@@ -17,6 +17,7 @@ final class VisibleText {
 
     private final Article article;
     private final String source;
+    private final char[] chars;
     private final Markdown markdown;
 
     /** The characters of links and images, including their syntax. */
@@ -30,7 +31,9 @@ final class VisibleText {
 
     private int searchedFrom = Integer.MAX_VALUE;
 
-    VisibleText(Article article, Markdown markdown) {
+    /** Reads an article, given the characters of its text. */
+    VisibleText(Article article, char[] chars, Markdown markdown) {
+        this.chars = chars;
         this.article = article;
         this.source = article.text();
         this.markdown = markdown;
@@ -61,7 +64,7 @@ final class VisibleText {
     MappedText of(int firstLine, int endLine) {
         Paragraph first = article.paragraphs().get(firstLine);
         if (endLine == firstLine + 1 && !hasSyntax(first)) {
-            return MappedText.copyOf(source, first.start(), first.end());
+            return verbatim(first);
         }
         MappedText.Builder visible = new MappedText.Builder();
         for (Paragraph line : article.paragraphs().subList(firstLine, endLine)) {
@@ -78,6 +81,11 @@ final class VisibleText {
             }
         }
         return visible.build();
+    }
+
+    /** Returns a line with any syntax that it has. */
+    MappedText verbatim(Paragraph line) {
+        return MappedText.copyOf(source, chars, line.start(), line.end());
     }
 
     private boolean hasSyntax(Paragraph line) {

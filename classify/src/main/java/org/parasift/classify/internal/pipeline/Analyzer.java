@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.pass.LinePass;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.unit.ArticleAnalyzer;
@@ -61,7 +62,7 @@ public final class Analyzer implements ArticleAnalyzer {
         } else {
             textTable.reset(settings);
             textTable.setSource(article);
-            scorer.text().open(article);
+            open(article);
         }
         try {
             passes.run(textTable);
@@ -70,6 +71,15 @@ public final class Analyzer implements ArticleAnalyzer {
             releaseUnlessCached();
         }
         return textTable;
+    }
+
+    /** Only a model without a layout reads the article as it is. The others open their layout instead. */
+    private void open(Article article) {
+        if (passes.layout() instanceof LinePass) {
+            scorer.text().open(article);
+        } else {
+            scorer.text().select(article);
+        }
     }
 
     /** Returns the segments of the article or page whose table was returned last. The blocks of a page are not divided. */
@@ -129,7 +139,7 @@ public final class Analyzer implements ArticleAnalyzer {
     /** Most stories are read only for their topic, which saves running the text model. */
     private void analyzeStory(PageStory story, ArticleSettings settings) {
         textTable.reset(settings);
-        scorer.text().open(story.article());
+        open(story.article());
         if (!story.isWholePage()) {
             textTable.markAllStory();
         }

@@ -31,14 +31,15 @@ public final class PreparedText {
         page.open(article, tokenizer);
     }
 
+    /** Sets the source without copying it, for a caller that will open its layout before the page is read. */
+    public void select(Article article) {
+        reset(article, null, article.text().length());
+    }
+
     /** Opens an article in the form that its layout describes. */
-    @SuppressWarnings("ReferenceEquality") // a layout that changes nothing has the same object
     public void open(Article article, Layout prepared) {
-        boolean isOpen = layout == null && source == prepared.article();
         reset(article, prepared, prepared.article().text().length());
-        if (!isOpen) {
-            page.open(prepared.article(), tokenizer);
-        }
+        page.open(prepared.article(), tokenizer);
     }
 
     /** Opens a text as one paragraph. */

@@ -12,9 +12,6 @@ public final class GapFeatures {
     /** The number of features of every gap. */
     public static final int COUNT = 22;
 
-    /** The number of features that a {@link GapScreen} reads. */
-    static final int SCREENED = 4;
-
     /** Longer sentences count as this many words. */
     private static final int LONGEST_SENTENCE = 30;
 
@@ -36,15 +33,15 @@ public final class GapFeatures {
         int opening = words.sentenceStart(word - 1);
         long length = Math.min(word - opening, LONGEST_SENTENCE) / 3;
 
-        keys[0] = key(0, before, 0);
-        keys[1] = key(1, after, 0);
+        keys[0] = wordBefore(before);
+        keys[1] = wordAfter(after);
         keys[2] = key(2, twoBefore, 0);
-        keys[3] = key(3, twoAfter, 0);
+        keys[3] = twoAfter(after, words.hash(word + 1));
         keys[4] = key(4, before, after);
         keys[5] = key(5, twoBefore, words.hash(word - 3));
         keys[6] = key(6, twoAfter, words.hash(word + 2));
         keys[7] = key(7, words.hash(word - 2), shapeBefore);
-        keys[8] = key(8, words.hash(word + 1), shapeAfter);
+        keys[8] = secondAfter(words.hash(word + 1), shapeAfter);
 
         keys[9] = key(9, shapes, spaces);
         keys[10] = key(10, twoShapesBefore, mix(shapeAfter, words.shape(word + 1) * 3));
@@ -56,8 +53,8 @@ public final class GapFeatures {
         keys[16] = key(16, words.hash(word + 3), 0);
 
         keys[17] = key(17, shapes, length);
-        keys[18] = key(18, words.hash(opening), words.endsSentence(word - 1) ? 1 : 0);
-        keys[19] = key(19, words.hash(opening), words.hash(opening + 1));
+        keys[18] = opening(words.hash(opening), words.endsSentence(word - 1));
+        keys[19] = twoOpening(words.hash(opening), words.hash(opening + 1));
 
         long spacing = 3L * words.unusualSpacing() + spaces;
         keys[20] = key(20, spacing, words.endsSentence(word - 1) ? 1 : 0);
@@ -67,22 +64,30 @@ public final class GapFeatures {
         }
     }
 
-    /** Writes the English {@link #keys} that say most about whether boilerplate starts at a gap. */
-    static void openingKeys(Words words, int word, long[] keys) {
-        long after = words.hash(word);
-        keys[0] = key(0, words.hash(word - 1), 0);
-        keys[1] = key(1, after, 0);
-        keys[2] = key(3, mix(words.hash(word + 1), ~after * 3), 0);
-        keys[3] = key(8, words.hash(word + 1), words.shape(word));
+    // The keys that a GapScreen reads too, from the hashes of words.
+
+    static long wordBefore(long word) {
+        return key(0, word, 0);
     }
 
-    /** Writes those that say most about whether it ends there. */
-    static void closingKeys(Words words, int word, long[] keys) {
-        int opening = words.sentenceStart(word - 1);
-        keys[0] = key(0, words.hash(word - 1), 0);
-        keys[1] = key(1, words.hash(word), 0);
-        keys[2] = key(18, words.hash(opening), words.endsSentence(word - 1) ? 1 : 0);
-        keys[3] = key(19, words.hash(opening), words.hash(opening + 1));
+    static long wordAfter(long word) {
+        return key(1, word, 0);
+    }
+
+    static long twoAfter(long first, long second) {
+        return key(3, mix(second, ~first * 3), 0);
+    }
+
+    static long secondAfter(long word, long shape) {
+        return key(8, word, shape);
+    }
+
+    static long opening(long word, boolean isComplete) {
+        return key(18, word, isComplete ? 1 : 0);
+    }
+
+    static long twoOpening(long first, long second) {
+        return key(19, first, second);
     }
 
     private static long key(int feature, long first, long second) {

@@ -51,7 +51,7 @@ public final class ParagraphDivider {
 
     /** Creates a divider. If it {@code screens}, it scores only the paragraphs that pass a {@link GapScreen}. */
     public ParagraphDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english, boolean screens) {
-        this.screen = screens ? new GapScreen(gaps, LONGEST_HEAD, MERGED_PASSAGE) : null;
+        this.screen = screens ? new GapScreen(gaps, margins, LONGEST_HEAD, MERGED_PASSAGE) : null;
         this.scorer = gaps.scorer();
         this.words = scorer.words();
         this.margins = margins;

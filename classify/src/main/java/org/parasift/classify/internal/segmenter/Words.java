@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.segmenter;
 
 import java.util.Arrays;
+import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.features.hash.FeatureKeys;
 import org.parasift.features.text.Chars;
 
@@ -10,7 +11,6 @@ import org.parasift.features.text.Chars;
  */
 @SuppressWarnings("missing-explicit-ctor") // exported only for Parasift's other jars
 public final class Words {
-    private static final String TERMINATORS = ".!?…。！？।॥؟۔։።။។";
     private static final String CLOSERS = "\"”’')]»」』";
     private static final String WIDE_TERMINATORS = "。！？";
     private static final String OPENERS = "“‘([©•";
@@ -27,6 +27,9 @@ public final class Words {
 
     /** The shape of a word of small letters. */
     private static final long PLAIN_SHAPE = shapeOf('a', 'a');
+
+    /** The shape of such a word with a capital. */
+    static final long CAPITALIZED_SHAPE = shapeOf('A' << 16 | 'a', 'A' << 16 | 'a');
 
     private String text = "";
 
@@ -184,7 +187,7 @@ public final class Words {
                     run = type;
                 }
             }
-            hash = hash * HASH_MULTIPLIER + (type == 'a' || type == 'A' ? c : type);
+            hash = hash * HASH_MULTIPLIER + hashed(c, type);
         }
         hashes[size] = hash;
         shapes[size] = shapeOf(firstRuns, lastRuns);
@@ -252,7 +255,32 @@ public final class Words {
 
     /** Returns whether a character ends a sentence, in any script. */
     public static boolean isTerminator(char c) {
-        return TERMINATORS.indexOf(c) >= 0;
+        return Punctuation.is(c, Punctuation.TERMINATOR);
+    }
+
+    static boolean isCloser(char c) {
+        return CLOSERS.indexOf(c) >= 0;
+    }
+
+    static boolean isOpener(char c) {
+        return OPENERS.indexOf(c) >= 0;
+    }
+
+    static boolean isConnector(char c) {
+        return CONNECTORS.indexOf(c) >= 0;
+    }
+
+    /** Appends a character to the {@linkplain #hash hash} of a word, which starts at 0. */
+    static long append(long hash, char c) {
+        return appendLetter(hash, hashed(c, typeOf(c)));
+    }
+
+    static long appendLetter(long hash, char letter) {
+        return hash * HASH_MULTIPLIER + letter;
+    }
+
+    private static char hashed(char c, char type) {
+        return type == 'a' || type == 'A' ? c : type;
     }
 
     /** Returns the number of words. */
@@ -309,7 +337,8 @@ public final class Words {
     /** The same for a range of any text, which must not be empty. */
     static boolean endsSentence(String text, int from, int to) {
         char last = text.charAt(to - 1);
-        return last == '.' || (last != ',' && !Chars.isLetter(last) && endsWith(TERMINATORS, text, from, to));
+        return last == '.'
+                || (last != ',' && !Chars.isLetter(last) && endsWith(Punctuation.TERMINATORS, text, from, to));
     }
 
     /** Returns whether a word starts with a small letter. */

@@ -40,18 +40,30 @@ public final class LineGroups {
 
     /** Groups the lines of an article, which is given with and without its Markdown syntax. */
     LineGroups(Article marked, Article plain, LineJoiner joiner) {
-        this(marked, plain, joiner, line -> false);
+        this(marked, plain, TextLines.texts(plain), joiner, line -> false, line -> true);
     }
 
-    /** Does the same, but never joins the lines that the caller knows to be whole. */
-    public LineGroups(Article marked, Article plain, LineJoiner joiner, IntPredicate isWhole) {
+    /**
+     * Does the same with what the caller already knows.
+     *
+     * @param texts the lines of {@code plain}
+     * @param isWhole selects the lines that are never joined
+     * @param mayBeRow rejects lines without a {@link Punctuation#CELL_BORDER}
+     */
+    public LineGroups(
+            Article marked,
+            Article plain,
+            String[] texts,
+            LineJoiner joiner,
+            IntPredicate isWhole,
+            IntPredicate mayBeRow) {
         this.plain = plain;
         this.isWhole = isWhole;
-        lines = TextLines.texts(plain);
+        lines = texts;
         first = IntStream.range(0, lines.length).toArray();
         isRow = new boolean[lines.length];
         heading = new int[lines.length];
-        joinTables();
+        joinTables(mayBeRow);
         joinUnderlines();
         joinSentences(marked, joiner);
     }
@@ -66,10 +78,10 @@ public final class LineGroups {
         return isRow[line];
     }
 
-    private void joinTables() {
+    private void joinTables(IntPredicate mayBeRow) {
         int start = 0;
         while (start < lines.length) {
-            int borders = isWhole.test(start) ? 0 : borders(lines[start]);
+            int borders = !mayBeRow.test(start) || isWhole.test(start) ? 0 : borders(lines[start]);
             boolean framed = borders > 1 && lines[start].startsWith("|");
             int end = start + 1;
             while (borders > 0

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.segmenter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,7 @@ class GapScreenTest {
             "The two foreign ministers met for six hours in Lima and agreed to send joint patrols to the crossing.";
     private static final Segmenter SEGMENTER = BuiltInParts.segmenter();
 
-    private final GapScreen screen = new GapScreen(SEGMENTER.gaps(), 12, 1500);
+    private final GapScreen screen = new GapScreen(SEGMENTER.gaps(), SEGMENTER.margins(), 12, 1500);
 
     private static List<Piece> divide(String text, boolean screens) {
         return new ParagraphDivider(
@@ -34,6 +35,9 @@ class GapScreenTest {
             strings = {
                 "ADVERTISEMENT %s",
                 "ADVERTISEMENT%s",
+                "Read more%s",
+                "Ana Vega / Getty Images %s",
+                "%s\u00a0Follow us on Twitter for the latest news.",
                 "%s (AP Photo/Ana Vega)",
                 "%sSign up for our daily newsletter.",
                 "%s   Follow us on Twitter for the latest news.",
@@ -51,7 +55,7 @@ class GapScreenTest {
         List<String> lines = Files.readAllLines(Path.of("../seeds/000_e9ef81e98f718a95.txt")).stream()
                 .filter(line -> line.length() > 100)
                 .toList();
-        assertThat(lines.stream().filter(screen::mayNeedDivision)).hasSizeLessThan(lines.size() / 3);
+        assertThat(lines.stream().filter(screen::mayNeedDivision)).hasSizeLessThan(lines.size() / 10 + 1);
     }
 
     @Test
@@ -60,14 +64,31 @@ class GapScreenTest {
                 .isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"talks", "“We", "don’t", "2,400", "Zürich,", "(AP)", "Киев."})
+    void aWordHasTheHashThatTheModelKnows(String word) {
+        Words words = new Words();
+        words.open(word, 0, word.length());
+        long hash = 0;
+        for (int i = 0; i < word.length(); i++) {
+            hash = Words.append(hash, word.charAt(i));
+        }
+        assertThat(hash).isEqualTo(words.hash(0));
+    }
+
     @Test
-    void anyTextIsReadToItsEnd() {
+    void noiseNeitherFailsNorHidesGluedSentences() {
         List<String> parts = List.of(" ", " ", ".", "?", "。", "“", "”", "A", "b", "[", "](", ")", "\u00a0", "\n", "😀");
         for (int seed = 0; seed < 2000; seed++) {
             Random random = new Random(seed);
             String noise = random.ints(random.nextInt(30), 0, parts.size())
                     .mapToObj(parts::get)
                     .collect(Collectors.joining());
+            for (String text : List.of(noise, "x".repeat(1499 - noise.length()) + noise)) {
+                assertThatCode(() -> screen.mayNeedDivision(text))
+                        .as("seed %d", seed)
+                        .doesNotThrowAnyException();
+            }
             assertThat(screen.mayNeedDivision(noise + " The talks ended.Sign up. " + noise))
                     .as("seed %d", seed)
                     .isTrue();
