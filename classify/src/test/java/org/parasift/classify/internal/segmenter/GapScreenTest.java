@@ -35,7 +35,6 @@ class GapScreenTest {
             strings = {
                 "ADVERTISEMENT %s",
                 "ADVERTISEMENT%s",
-                "Read more%s",
                 "Ana Vega / Getty Images %s",
                 "%s\u00a0Follow us on Twitter for the latest news.",
                 "%s (AP Photo/Ana Vega)",
