@@ -24,12 +24,8 @@ public final class EncodedUnit {
 
     private int size;
 
-    EncodedUnit(int vectorSize) {
-        this(
-                new float[Input.COUNT + vectorSize],
-                new int[BAGS],
-                new int[UnitWording.MAX_FEATURES],
-                new long[UnitWording.MAX_FEATURES]);
+    EncodedUnit(int vectorSize, int maxFeatures) {
+        this(new float[Input.COUNT + vectorSize], new int[BAGS], new int[maxFeatures], new long[maxFeatures]);
     }
 
     private EncodedUnit(float[] numbers, int[] bagEnds, int[] hashes, long[] ranges) {

@@ -58,7 +58,7 @@ public final class TextEncoder {
 
     private EncodedUnit addSymbols() {
         if (size == units.size()) {
-            units.add(new EncodedUnit(vectors.size()));
+            units.add(new EncodedUnit(vectors.size(), UnitWording.MAX_FEATURES));
             contents.add(new Content(vectors, subwords, vectorSum));
         }
         EncodedUnit unit = units.get(size);
