@@ -47,26 +47,31 @@ public final class Page {
         SCORES
     }
 
+    /** Holds the analyses that only dense features need. The network and bags of words do without them. */
+    private static final class DenseAnalyses {
+        final ParagraphLayout layout = new ParagraphLayout();
+        final ShapeCounter shapeCounter = new ShapeCounter();
+        final ContentWords contentWords = new ContentWords();
+        final NameIntroductions introductions = new NameIntroductions();
+        final DuplicateText duplicates = new DuplicateText();
+        final LexicalCohesion lexicalCohesion = new LexicalCohesion();
+        final SemanticCohesion semanticCohesion = new SemanticCohesion();
+        final PassageCohesion passageCohesion = new PassageCohesion();
+        final StoryCohesion storyCohesion = new StoryCohesion();
+        final LineShapes lineShapes = new LineShapes();
+    }
+
     private final Runnable[] analyses =
             Stream.of(Analysis.values()).map(this::task).toArray(Runnable[]::new);
     private final ArticleText text = new ArticleText();
     private final ArticleEntries entries = new ArticleEntries(text);
-    private final ParagraphLayout layout = new ParagraphLayout();
     private final Vocabulary vocabulary = new Vocabulary();
-    private final ShapeCounter shapeCounter = new ShapeCounter();
-    private final ContentWords contentWords = new ContentWords();
-    private final NameIntroductions introductions = new NameIntroductions();
-    private final DuplicateText duplicates = new DuplicateText();
-    private final LexicalCohesion lexicalCohesion = new LexicalCohesion();
-    private final SemanticCohesion semanticCohesion = new SemanticCohesion();
-    private final PassageCohesion passageCohesion = new PassageCohesion();
-    private final StoryCohesion storyCohesion = new StoryCohesion();
-    private final LineShapes lineShapes = new LineShapes();
 
     /** Has a bit for each analysis that is up to date. */
     private int made;
 
     private Tokenizer tokenizer = Tokenizer.standard();
+    private @Nullable DenseAnalyses dense;
     private @Nullable Object reader;
     private @Nullable WordTable lexicon;
     private @Nullable LineCounts seenLines;
@@ -158,7 +163,7 @@ public final class Page {
      * @param missing receives the idf of the words that none of them contains
      */
     public void compareWithStory(boolean[] story, float[] shares, float[] missing) {
-        storyCohesion.find(contentWords(), paragraphs(), story, shares, missing);
+        dense().storyCohesion.find(contentWords(), paragraphs(), story, shares, missing);
     }
 
     /**
@@ -167,7 +172,7 @@ public final class Page {
      * @param into receives one count per paragraph
      */
     public void countLinesOfOneShape(float[] into) {
-        lineShapes.count(text(), into);
+        dense().lineShapes.count(text(), into);
     }
 
     /** {@return the article's characters, in a buffer that may be longer and must not be modified} */
@@ -206,12 +211,12 @@ public final class Page {
     }
 
     ShapeCounter shapeCounter() {
-        return shapeCounter;
+        return dense().shapeCounter;
     }
 
     ParagraphLayout layout() {
         require(Analysis.LAYOUT);
-        return layout;
+        return dense().layout;
     }
 
     Vocabulary vocabulary() {
@@ -221,34 +226,34 @@ public final class Page {
 
     ContentWords contentWords() {
         require(Analysis.CONTENT_WORDS);
-        return contentWords;
+        return dense().contentWords;
     }
 
     NameIntroductions introductions() {
         require(Analysis.INTRODUCTIONS);
-        return introductions;
+        return dense().introductions;
     }
 
     DuplicateText duplicates() {
         require(Analysis.DUPLICATES);
-        return duplicates;
+        return dense().duplicates;
     }
 
     LexicalCohesion lexicalCohesion() {
         require(Analysis.LEXICAL);
-        return lexicalCohesion;
+        return dense().lexicalCohesion;
     }
 
     /** Requires an attached extractor with a lexicon. */
     SemanticCohesion semanticCohesion() {
         require(Analysis.SEMANTIC);
-        return semanticCohesion;
+        return dense().semanticCohesion;
     }
 
     /** Requires an attached extractor with a lexicon. */
     PassageCohesion passageCohesion() {
         require(Analysis.PASSAGES);
-        return passageCohesion;
+        return dense().passageCohesion;
     }
 
     /** Requires an attached extractor with a {@link TextScorer}. */
@@ -263,6 +268,13 @@ public final class Page {
     }
 
     /** Runs an analysis unless it is up to date. */
+    private DenseAnalyses dense() {
+        if (dense == null) {
+            dense = new DenseAnalyses();
+        }
+        return dense;
+    }
+
     private void require(Analysis analysis) {
         int bit = 1 << analysis.ordinal();
         if ((made & bit) == 0) {
@@ -275,14 +287,15 @@ public final class Page {
         return switch (analysis) {
             case TOKENS -> () -> text.tokenize(tokenizer);
             case ENTRIES -> () -> entries.read(text().tokens(), tokenizer);
-            case LAYOUT -> () -> layout.read(text());
+            case LAYOUT -> () -> dense().layout.read(text());
             case VOCABULARY -> () -> vocabulary.read(text().tokens());
-            case CONTENT_WORDS -> () -> contentWords.read(text(), layout(), vocabulary(), lexicon);
-            case INTRODUCTIONS -> () -> introductions.find(text(), vocabulary(), contentWords());
-            case DUPLICATES -> () -> duplicates.find(text(), vocabulary(), contentWords());
-            case LEXICAL -> () -> lexicalCohesion.find(contentWords(), paragraphs());
-            case SEMANTIC -> () -> semanticCohesion.find(contentWords(), paragraphs(), Objects.requireNonNull(lexicon));
-            case PASSAGES -> () -> passageCohesion.find(contentWords(), semanticCohesion(), paragraphs());
+            case CONTENT_WORDS -> () -> dense().contentWords.read(text(), layout(), vocabulary(), lexicon);
+            case INTRODUCTIONS -> () -> dense().introductions.find(text(), vocabulary(), contentWords());
+            case DUPLICATES -> () -> dense().duplicates.find(text(), vocabulary(), contentWords());
+            case LEXICAL -> () -> dense().lexicalCohesion.find(contentWords(), paragraphs());
+            case SEMANTIC ->
+                () -> dense().semanticCohesion.find(contentWords(), paragraphs(), Objects.requireNonNull(lexicon));
+            case PASSAGES -> () -> dense().passageCohesion.find(contentWords(), semanticCohesion(), paragraphs());
             case SCORES -> () -> Objects.requireNonNull(scores).find();
         };
     }
