@@ -9,6 +9,7 @@ module org.parasift.classify {
     // those jars may be on the class path, which a qualified export cannot name.
     exports org.parasift.classify.internal.file;
     exports org.parasift.classify.internal.language;
+    exports org.parasift.classify.internal.legacy.pieces;
     exports org.parasift.classify.internal.markup;
     exports org.parasift.classify.internal.multilabel;
     exports org.parasift.classify.internal.network;

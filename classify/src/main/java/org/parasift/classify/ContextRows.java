@@ -2,9 +2,9 @@ package org.parasift.classify;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.score.ContextScorer;
+import org.parasift.classify.internal.legacy.ContextScorer;
+import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.score.LinearScorer;
-import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.Page;
 import org.parasift.text.Article;

@@ -1,6 +1,6 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.pass.PieceScorer;
+import org.parasift.classify.internal.legacy.PieceScorer;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.unit.UnitScores;

@@ -8,11 +8,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.legacy.TreeTopicPass;
+import org.parasift.classify.internal.legacy.TreeModels;
 import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
-import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.classify.internal.weights.WeightChanges;
@@ -44,7 +44,7 @@ record ModelParts(
         @Nullable LanguageIdModel languageId,
         @Nullable SegmentModel segments) {
     ModelParts {
-        Generation generation = Generation.of(link, scorer);
+        Generation generation = generation(link, scorer);
         if (otherLanguages != null && !generation.hasLayout() && generation != Generation.NETWORK) {
             throw new IllegalArgumentException(
                     "a model for other languages requires a news model with layout features");
@@ -58,6 +58,9 @@ record ModelParts(
         boolean isNetwork = generation == Generation.NETWORK;
         if (isNetwork && (segments == null || labels.size() != 2)) {
             throw new IllegalArgumentException("a network requires two labels and a segment model");
+        }
+        if (!isNetwork && segments != null) {
+            TreeModels.requireSegmentColumns(segments.segmenter());
         }
         labels = List.copyOf(labels);
         if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
@@ -93,6 +96,14 @@ record ModelParts(
     static ModelParts of(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
         return new ModelParts(
                 recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE, null, null);
+    }
+
+    Generation generation() {
+        return generation(link, scorer);
+    }
+
+    private static Generation generation(Link link, Scorer scorer) {
+        return scorer instanceof NetworkScorer ? Generation.NETWORK : TreeModels.generation(link, scorer);
     }
 
     /** Returns the weights of a linear model or of the fine-tuning stage. */
@@ -150,7 +161,7 @@ record ModelParts(
     /** Sets the topic filter, which replaces any topic score of the trees. */
     ModelParts withTopic(@Nullable TopicFilter other) {
         return changed(copy -> {
-            copy.scorer = scorer instanceof TreeScorer trees ? TreeTopicPass.withoutTopicOutput(trees) : scorer;
+            copy.scorer = scorer.withoutTopicOutput();
             copy.topic = other;
         });
     }

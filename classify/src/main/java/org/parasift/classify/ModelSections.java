@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.columns.LayoutColumns;
 import org.parasift.classify.internal.format.CalibrationSection;
 import org.parasift.classify.internal.format.MemorySections;
 import org.parasift.classify.internal.format.ModelContainer;
@@ -18,13 +17,15 @@ import org.parasift.classify.internal.format.TemplateSection;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.language.LearnedDetector;
+import org.parasift.classify.internal.legacy.TreeModels;
+import org.parasift.classify.internal.legacy.TreeScorer;
+import org.parasift.classify.internal.legacy.columns.LayoutColumns;
 import org.parasift.classify.internal.network.NetworkSection;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
-import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.features.FeatureRecipe;
@@ -48,7 +49,7 @@ final class ModelSections {
             return 7;
         }
         if (model.segmentModel()
-                .filter(segments -> segments.segmenter().dividesFirst())
+                .filter(segments -> TreeModels.dividesFirst(segments.segmenter()))
                 .isPresent()) {
             return 6;
         }
@@ -172,9 +173,10 @@ final class ModelSections {
             Scorer scorer = file.optional("NETW", ModelSections::readNetwork)
                     .orElseGet(() -> file.required(trees ? "TREE" : "LINR", from -> {
                         link[0] = Link.values()[from.readChoice(Link.values().length, "link")];
-                        return trees
-                                ? new TreeScorer(TreeSection.readEnsemble(from), smoothing, second)
-                                : new LinearScorer(WeightSections.readWeights(from, knowledge.idf()));
+                        if (trees) {
+                            return new TreeScorer(TreeSection.readEnsemble(from), smoothing, second);
+                        }
+                        return new LinearScorer(WeightSections.readWeights(from, knowledge.idf()));
                     }));
             ModelMetadata metadata = readMetadata(file, labels.size());
             ModelParts parts = new ModelParts(

@@ -1,20 +1,26 @@
 package org.parasift.classify;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.parasift.classify.internal.columns.StorySentenceRule;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.RuleBasedDetector;
+import org.parasift.classify.internal.legacy.LineFormWeights;
+import org.parasift.classify.internal.legacy.OtherLanguageTreePasses;
 import org.parasift.classify.internal.legacy.RecurringLines;
-import org.parasift.classify.internal.legacy.StrictStorySentences;
+import org.parasift.classify.internal.legacy.TreeModels;
+import org.parasift.classify.internal.legacy.TreePasses;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
+import org.parasift.classify.internal.pipeline.GeneralPasses;
 import org.parasift.classify.internal.pipeline.Generation;
+import org.parasift.classify.internal.pipeline.NetworkPasses;
+import org.parasift.classify.internal.pipeline.PassFactory;
 import org.parasift.classify.internal.score.OutputLayer;
-import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.TextModel;
-import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.FeatureExtractor;
@@ -23,6 +29,7 @@ import org.parasift.features.FeatureFamily;
 /** Compiles the parts of a model for prediction, and creates the analyzers that use them. Immutable and thread-safe. */
 final class Pipeline {
     private final Generation generation;
+    private final PassFactory passes;
     private final CompiledModel compiled;
     private final boolean usesSite;
 
@@ -34,9 +41,9 @@ final class Pipeline {
         }
         FeatureExtractor extractor = parts.recipe().compile(parts.knowledge());
         parts.scorer().requireColumns(extractor.columns());
-        generation = Generation.of(parts.link(), parts.scorer());
-        Optional<RecurringLines> siteMemory = siteMemory(parts);
-        usesSite = siteMemory.isPresent() || !parts.templates().isEmpty();
+        generation = parts.generation();
+        passes = passes(parts);
+        usesSite = hasSiteMemory(parts) || !parts.templates().isEmpty();
         if (!parts.templates().isEmpty() && parts.labels().size() != 2) {
             throw new IllegalArgumentException("site templates require two labels, not " + parts.labels());
         }
@@ -46,9 +53,10 @@ final class Pipeline {
         boolean binary = outputs == 1 || parts.link() == Link.EITHER;
         TextModel text = new TextModel(
                 extractor,
-                scorer(parts),
-                generation.adjustments(
-                        siteMemory, Optional.ofNullable(parts.tuning()).map(FineTuning::correction)),
+                generation == Generation.NETWORK
+                        ? parts.scorer()
+                        : TreeModels.withRules(parts.scorer(), parts.omitted()),
+                adjustments(parts),
                 news ? Math.min(outputs, UnitScorer.TOPIC) : outputs,
                 new OutputLayer(parts.labels(), binary, parts.link(), metadata.calibration()));
         Optional<TopicFilter> topic = Optional.ofNullable(parts.topic());
@@ -65,6 +73,20 @@ final class Pipeline {
                 Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter));
     }
 
+    private static PassFactory passes(ModelParts parts) {
+        Generation generation = parts.generation();
+        if (generation == Generation.GENERAL) {
+            return new GeneralPasses();
+        }
+        if (generation != Generation.NETWORK) {
+            return new TreePasses(generation);
+        }
+        if (parts.otherLanguages() != null) {
+            return new OtherLanguageTreePasses(new NetworkPasses());
+        }
+        return new NetworkPasses();
+    }
+
     private static Supplier<BlockModel> blocks(Supplier<MarkupModel> model) {
         return () -> model.get().blocks();
     }
@@ -78,28 +100,32 @@ final class Pipeline {
                 new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon()));
     }
 
-    private static Optional<RecurringLines> siteMemory(ModelParts parts) {
-        boolean learned = parts.recipe().families().stream().anyMatch(FeatureFamily.SiteMemory.class::isInstance);
-        if (parts.link() != Link.EITHER || learned) {
-            return Optional.empty();
+    /** Returns the adjustments in order; a model may have site memory and fine-tuning in any generation. */
+    private static List<ScoreAdjustment> adjustments(ModelParts parts) {
+        List<ScoreAdjustment> adjustments = new ArrayList<>();
+        if (hasSiteMemory(parts)) {
+            adjustments.add(new RecurringLines(parts.knowledge().memory().orElseThrow()));
         }
-        return parts.knowledge().memory().map(RecurringLines::new);
+        if (parts.generation() == Generation.NEWS_2) {
+            adjustments.add(new LineFormWeights());
+        }
+        FineTuning tuning = parts.tuning();
+        if (tuning != null) {
+            adjustments.add(tuning.correction());
+        }
+        return adjustments;
     }
 
-    private static Scorer scorer(ModelParts parts) {
-        if (!(parts.scorer() instanceof TreeScorer trees)) {
-            return parts.scorer();
-        }
-        return new TreeScorer(
-                trees.trees(),
-                parts.omitted().contains(FixedRule.RUN_SMOOTHING) ? Optional.empty() : trees.smoothing(),
-                trees.second(),
-                StrictStorySentences.areRequiredBy(trees) ? new StrictStorySentences() : StorySentenceRule.STANDARD);
+    /** Tests for counts of recurring lines that the model has not learned to read as features. */
+    private static boolean hasSiteMemory(ModelParts parts) {
+        return parts.link() == Link.EITHER
+                && parts.knowledge().memory().isPresent()
+                && parts.recipe().families().stream().noneMatch(FeatureFamily.SiteMemory.class::isInstance);
     }
 
     /** Creates the passes and buffers for one thread. */
     Analyzer analyzer() {
-        return new Analyzer(generation, compiled);
+        return new Analyzer(passes, compiled);
     }
 
     Generation generation() {

@@ -1,9 +1,8 @@
 package org.parasift.classify;
 
 import java.util.Map;
-import org.parasift.classify.internal.legacy.PieceFeatures;
+import org.parasift.classify.internal.legacy.TreeModels;
 import org.parasift.classify.internal.segmenter.GapModel;
-import org.parasift.classify.internal.segmenter.PieceColumns;
 import org.parasift.classify.internal.segmenter.Segmenter;
 
 /**
@@ -14,8 +13,6 @@ public final class SegmentModel {
     private final Segmenter segmenter;
 
     SegmentModel(Segmenter segmenter) {
-        Segmenter.requireColumns(
-                segmenter.pieces(), segmenter.dividesFirst() ? PieceColumns.NAMES : PieceFeatures.NAMES);
         this.segmenter = segmenter;
     }
 
@@ -31,7 +28,7 @@ public final class SegmentModel {
      * @throws IllegalArgumentException if a part does not have the expected features, or a limit is missing
      */
     public static SegmentModel of(TextScores gaps, Trees joins, Trees pieces, Map<String, Double> limits) {
-        return new SegmentModel(new Segmenter(
+        Segmenter segmenter = new Segmenter(
                 new GapModel(gaps.weights()),
                 new Segmenter.Margins(
                         limit(limits, "sentence"),
@@ -44,7 +41,9 @@ public final class SegmentModel {
                         limit(limits, "flattened"),
                         limit(limits, "attached"),
                         limit(limits, "other-language"),
-                        limit(limits, "line"))));
+                        limit(limits, "line")));
+        TreeModels.requireSegmentColumns(segmenter);
+        return new SegmentModel(segmenter);
     }
 
     private static double limit(Map<String, Double> limits, String name) {

@@ -1,7 +1,7 @@
 package org.parasift.classify;
 
 import java.util.List;
-import org.parasift.classify.internal.pass.PiecePass;
+import org.parasift.classify.internal.legacy.PiecePass;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.segmenter.PieceRow;
 import org.parasift.classify.internal.unit.ArticleSettings;

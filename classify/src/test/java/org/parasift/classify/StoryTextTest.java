@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.columns.VoiceColumns;
+import org.parasift.classify.internal.legacy.columns.VoiceColumns;
 
 /** Specifies what the built-in model keeps and drops after the end of a short story. */
 class StoryTextTest {

@@ -6,7 +6,7 @@ import java.util.function.IntFunction;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.internal.pass.PieceScorer;
+import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Piece;
@@ -57,7 +57,7 @@ final class PieceDecisions {
             if (kind == Piece.Kind.SENTENCE || restored.isOtherLanguage()) {
                 row.decision = decision(row, thresholds.otherLanguage());
             } else {
-                rescore(row, segmenter.pieces().score(features.row(i)));
+                rescore(row, segmenter.segmentTrees().score(features.row(i)));
                 row.decision =
                         decision(row, kind == Piece.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
             }
@@ -94,7 +94,7 @@ final class PieceDecisions {
             return Decision.KEEP;
         }
         double probability = row.prediction.probabilities()[dropLabel];
-        if (probability >= segmenter.thresholds().moved(threshold, policy.drop())) {
+        if (probability >= PieceThresholds.moved(segmenter.thresholds(), threshold, policy.drop())) {
             return Decision.DROP;
         }
         return probability >= policy.review() ? Decision.REVIEW : Decision.KEEP;

@@ -2,9 +2,9 @@ package org.parasift.classify.internal.legacy;
 
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import org.parasift.classify.internal.legacy.pieces.PieceColumns;
 import org.parasift.classify.internal.segmenter.Gap;
 import org.parasift.classify.internal.segmenter.Piece;
-import org.parasift.classify.internal.segmenter.PieceColumns;
 import org.parasift.classify.internal.segmenter.Row;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.features.text.Chars;

@@ -1,10 +1,9 @@
 package org.parasift.classify.internal.legacy;
 
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.columns.SentenceScores;
-import org.parasift.classify.internal.columns.StorySentenceRule;
-import org.parasift.classify.internal.columns.VoiceColumns;
-import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.legacy.columns.SentenceScores;
+import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
+import org.parasift.classify.internal.legacy.columns.VoiceColumns;
 import org.parasift.classify.internal.text.LineForm;
 
 /** Applies the stricter test for story sentences that models without {@link VoiceColumns} were calibrated with. */

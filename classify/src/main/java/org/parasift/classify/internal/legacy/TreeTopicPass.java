@@ -3,7 +3,6 @@ package org.parasift.classify.internal.legacy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Pass;
@@ -29,17 +28,6 @@ public final class TreeTopicPass implements Pass {
             topic.firstUnit = table.get(0).scores;
             table.setTopic(topic);
         }
-    }
-
-    /** Removes the topic output from the trees of a model. */
-    public static TreeScorer withoutTopicOutput(TreeScorer scorer) {
-        if (scorer.outputs() <= UnitScorer.TOPIC) {
-            return scorer;
-        }
-        return new TreeScorer(
-                scorer.trees().firstOutputs(UnitScorer.TOPIC),
-                scorer.smoothing().filter(smoothing -> smoothing.output() < UnitScorer.TOPIC),
-                scorer.second());
     }
 
     private static final class TreeTopic implements ArticleTopic {

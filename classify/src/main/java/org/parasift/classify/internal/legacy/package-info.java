@@ -1,5 +1,12 @@
 /**
- * Contains the behaviour that only the models of earlier releases have. Internal: may change in any release.
+ * Predicts with tree models, as the built-in models of releases up to 0.5.0 do. A network needs nothing from this package or
+ * its subpackages. Internal: may change in any release.
+ *
+ * <p>Start with {@code TreePasses}, which lists the passes of the generation that {@code TreeModels} infers. {@code ScoringPass}
+ * scores English text with a {@code TreeScorer}, whose two stages {@code ContextScorer} runs, and other text with a
+ * {@code LanguageNeutralScorer}. {@code PiecePass} corrects the scores of the segments of a line, here called pieces.
+ * {@code StorySentencePass}, {@code LongParagraphPass} and {@code EnglishParagraphPass} revise the predictions. Older models
+ * also need these:
  *
  * <ul>
  *   <li>Format versions 1 and 2: {@code LegacyLayout} finds the units of an article, and {@code TreeTopicPass} takes the
@@ -10,8 +17,7 @@
  *       {@code RecurringLines} an adapted model, and {@code LegacyMarkup} a topic model.
  * </ul>
  *
- * <p>Stored models depend on their exact behaviour, so do not change it. Only the classes that assemble a model use this
- * package.
+ * <p>Stored models depend on their exact behaviour, so do not change it. No other internal package uses this one.
  */
 @NullMarked
 package org.parasift.classify.internal.legacy;

@@ -8,7 +8,6 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.Letters;
-import org.parasift.classify.internal.score.LanguageNeutralScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.topic.TopicClassifier;
@@ -110,7 +109,7 @@ public final class TopicPass implements Pass {
     private boolean isKept(Unit unit) {
         ownPrediction.set(scores(unit), ArticleTopic.NONE);
         // A threshold below 0.5 does not take text away from the topic model, except in the language-neutral model.
-        boolean looksLikeSpam = ownPrediction.isSpam() || unit.scores.scorer() instanceof LanguageNeutralScorer;
+        boolean looksLikeSpam = ownPrediction.isSpam() || unit.scores.scorer().hasLanguageNeutralTrees();
         return !looksLikeSpam || policy.decide(ownPrediction.spamProbability()) != Decision.DROP;
     }
 

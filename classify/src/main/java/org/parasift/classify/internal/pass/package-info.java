@@ -4,14 +4,12 @@
  * <p>They run in this order:
  *
  * <ol>
- *   <li>{@code UnitLayoutPass}; for other models, {@code LayoutPass} or {@code LinePass}
+ *   <li>{@code UnitLayoutPass}; for a general text classifier, {@code LinePass}
  *   <li>{@code LanguagePass}
- *   <li>{@code ScoringPass}; for a network, {@code NetworkPass}
- *   <li>{@code PiecePass}
+ *   <li>{@code NetworkPass}
  *   <li>{@code TopicPass}
  *   <li>{@code PredictionPass}
- *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code StorySentencePass},
- *       {@code LongParagraphPass}, {@code EnglishParagraphPass} and {@code RepeatPass}
+ *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass} and {@code RepeatPass}
  *   <li>{@code DecisionPass}
  *   <li>{@code TemplatePass}
  *   <li>{@code LineResultPass}

@@ -37,17 +37,15 @@ public final class Analyzer implements ArticleAnalyzer {
     /** The segments of the cached article, or null if they have not been computed. */
     private @Nullable List<ScoredSegment> segments;
 
-    public Analyzer(Generation generation, CompiledModel model) {
+    public Analyzer(PassFactory factory, CompiledModel model) {
         this.model = model;
         this.scorer = new TextModelScorer(model.text());
-        this.passes = generation == Generation.NETWORK
-                ? NetworkPasses.create(model, scorer)
-                : new TreePasses(generation, model, scorer).create();
+        this.passes = factory.passes(model, scorer);
         this.englishCheck = model.language().map(LanguageDetector::englishCheck);
         this.textTable =
                 new UnitTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
         this.pageTable = new UnitTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
-        this.segmentFinder = generation.segmentFinder(model, scorer, () -> new Analyzer(generation, model));
+        this.segmentFinder = factory.segmentFinder(model, scorer);
     }
 
     @Override
@@ -169,15 +167,11 @@ public final class Analyzer implements ArticleAnalyzer {
     public double[] selfCheck(String text) {
         discard();
         scorer.text().open(text);
-        Pass scoring = table -> {
-            scorer.start(table.settings().site());
-            table.score(scorer);
-        };
+
         Passes unrescored = new Passes(
                 passes.layout(),
                 passes.language(),
-                scoring,
-                Pass.SKIP,
+                GeneralPasses.scoring(scorer),
                 passes.topic(),
                 List.of(),
                 Pass.SKIP,

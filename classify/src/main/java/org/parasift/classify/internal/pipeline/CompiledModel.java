@@ -44,36 +44,34 @@ public record CompiledModel(
         TemplateIndex templates,
         Optional<Segmenter> segmenter) {
     /** Returns whether a hand-set rule applies. */
-    boolean uses(FixedRule rule) {
+    public boolean uses(FixedRule rule) {
         return !omittedRules.contains(rule);
     }
 
-    /** Returns whether lines are divided before they are scored, as from format version 6. */
-    boolean dividesFirst() {
-        return segmenter.filter(Segmenter::dividesFirst).isPresent();
-    }
-
     /** Returns whether the paragraph trees score the topic, as in format versions 1 and 2. */
-    boolean hasTreeTopic() {
+    public boolean hasTreeTopic() {
         return filtersTopic && topic.isEmpty();
     }
 
     /** Creates the language check of a news model, for one thread. */
-    EnglishCheck englishCheck() {
+    public EnglishCheck englishCheck() {
         return language.orElseThrow().englishCheck();
     }
 
-    Pass languagePass(TextModelScorer scorer) {
+    /** Creates the pass that identifies the language, if the model can. */
+    public Pass languagePass(TextModelScorer scorer) {
         return language.isPresent() ? new LanguagePass(scorer.text(), language.get()) : Pass.SKIP;
     }
 
-    Pass topicPass(TextModelScorer scorer, boolean forNetwork) {
+    /** Creates the pass that estimates the topic, if there is a topic model. */
+    public Pass topicPass(TextModelScorer scorer, boolean forNetwork) {
         return topic.isPresent()
                 ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy, forNetwork)
                 : Pass.SKIP;
     }
 
-    Pass templatePass(TextModelScorer scorer) {
+    /** Creates the pass that applies the site templates, if there are any. */
+    public Pass templatePass(TextModelScorer scorer) {
         return templates.isEmpty() ? Pass.SKIP : new TemplatePass(templates, policy.dropLabel(), scorer);
     }
 }

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pipeline;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.layout.UnitReader;
 import org.parasift.classify.internal.pass.DecisionPass;
@@ -10,18 +11,17 @@ import org.parasift.classify.internal.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pass.LineResultPass;
 import org.parasift.classify.internal.pass.NetworkPass;
 import org.parasift.classify.internal.pass.RepeatPass;
-import org.parasift.classify.internal.pass.ScoringPass;
 import org.parasift.classify.internal.pass.UnitLayoutPass;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.SegmentFinder;
 import org.parasift.features.internal.network.TextEncoder;
 
 /** Lists the passes of a model with a network. */
-final class NetworkPasses {
-    private NetworkPasses() {}
-
-    static Passes create(CompiledModel model, TextModelScorer scorer) {
+public final class NetworkPasses implements PassFactory {
+    @Override
+    public Passes passes(CompiledModel model, TextModelScorer scorer) {
         boolean cleansOtherLanguages = ((NetworkScorer) model.text().scorer()).cleansOtherLanguages()
                 || model.languageNeutral().isPresent();
         DecisionPass decision = new DecisionPass(model.policy(), model.topicPolicy(), false);
@@ -34,11 +34,9 @@ final class NetworkPasses {
             rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE));
         }
         return new Passes(
-                new UnitLayoutPass(
-                        scorer.text(), new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), true)),
+                new UnitLayoutPass(scorer.text(), reader(model)),
                 model.languagePass(scorer),
-                scoring(model, scorer, cleansOtherLanguages),
-                Pass.SKIP,
+                new NetworkPass(scorer, cleansOtherLanguages),
                 model.topicPass(scorer, true),
                 rescoring,
                 decision,
@@ -46,13 +44,12 @@ final class NetworkPasses {
                 new LineResultPass(scorer, decision));
     }
 
-    /** A caller can still give other languages trees of their own, with {@code Model.withOtherLanguages}. */
-    private static Pass scoring(CompiledModel model, TextModelScorer scorer, boolean cleansOtherLanguages) {
-        Pass network = new NetworkPass(scorer, cleansOtherLanguages);
-        if (model.languageNeutral().isEmpty()) {
-            return network;
-        }
-        Pass trees = new ScoringPass(scorer, model.languageNeutral(), model.language());
-        return table -> (table.isOtherLanguage() ? trees : network).run(table);
+    @Override
+    public Optional<SegmentFinder> segmentFinder(CompiledModel model, TextModelScorer scorer) {
+        return Optional.of(new UnitSegments(reader(model)));
+    }
+
+    private static UnitReader reader(CompiledModel model) {
+        return new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), true);
     }
 }

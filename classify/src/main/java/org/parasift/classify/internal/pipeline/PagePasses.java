@@ -25,7 +25,6 @@ record PagePasses(ScoredPage page, PageStory story, UnitTable storyTable) {
                 table -> table.addParagraphs(page.article()),
                 this::copyLanguage,
                 table -> table.score(page.scorer()),
-                Pass.SKIP,
                 this::copyTopic,
                 List.of(this::rescoreUnmarkedBlocks, this::rescoreErrorPage),
                 text.decision(),

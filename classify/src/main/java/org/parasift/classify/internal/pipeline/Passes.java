@@ -7,23 +7,22 @@ import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * The passes of a prediction, for one thread. {@link #run} has their order, which is the same for English text, other
- * languages and web pages. {@link NetworkPasses} and {@link TreePasses} supply the passes for text, and {@link PagePasses} those for pages.
+ * languages and web pages. A {@link PassFactory} supplies the passes for text, and {@link PagePasses} those for pages.
  *
  * @param layout adds the rows
  * @param language records the article's language
  * @param scoring gives each unit its own scores
- * @param pieces corrects the scores of the pieces of divided paragraphs
  * @param topic records the article's topic
  * @param rescoring revises predictions, in order
  * @param decision keeps, drops or marks each unit for review
  * @param templates overrides the decisions on lines that recur on the site
  * @param lines derives the results of lines from those of their units
  */
-record Passes(
+public record Passes(
         Pass layout,
         Pass language,
         Pass scoring,
-        Pass pieces,
+
         Pass topic,
         List<Pass> rescoring,
         Pass decision,
@@ -37,7 +36,6 @@ record Passes(
             layout.run(table);
             language.run(table);
             scoring.run(table);
-            pieces.run(table);
         }
         if (table.filtersTopic()) {
             findTopic(table);
@@ -63,5 +61,22 @@ record Passes(
         if (!table.hasTopic()) {
             topic.run(table);
         }
+    }
+
+    /** Returns the same passes with a further one that corrects the scores. */
+    public Passes correctingScoresWith(Pass correction) {
+        return withScoring(table -> {
+            scoring.run(table);
+            correction.run(table);
+        });
+    }
+
+    /** Returns the same passes with another way to score text that is not English. */
+    public Passes scoringOtherLanguagesWith(Pass other) {
+        return withScoring(table -> (table.isOtherLanguage() ? other : scoring).run(table));
+    }
+
+    private Passes withScoring(Pass other) {
+        return new Passes(layout, language, other, topic, rescoring, decision, templates, lines);
     }
 }

@@ -10,7 +10,6 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.pass.PieceScorer;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.unit.UnitPrediction;
@@ -24,7 +23,7 @@ public final class RemovalReasons {
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
     private static final double NOTABLE = 0.5;
 
-    private static final Set<String> UNINFORMATIVE = Set.of("bias", PieceScorer.ADJUSTMENT);
+    private static final Set<String> UNINFORMATIVE = Set.of("bias", "segment:boundaries");
 
     private RemovalReasons() {}
 

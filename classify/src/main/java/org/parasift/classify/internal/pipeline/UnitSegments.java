@@ -17,7 +17,7 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /** Reads the segments from the spans of a table. A line that is dropped is one segment. */
-record UnitSegments(UnitReader reader) implements SegmentFinder {
+public record UnitSegments(UnitReader reader) implements SegmentFinder {
     /** An ordinary paragraph is reported in pieces only if one of them has this spam probability. */
     private static final double SUSPECTED = 0.5;
 

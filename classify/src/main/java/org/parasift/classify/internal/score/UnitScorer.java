@@ -45,6 +45,11 @@ public interface UnitScorer {
         return false;
     }
 
+    /** Returns whether the scores come from the separate trees that earlier models have for other languages. */
+    default boolean hasLanguageNeutralTrees() {
+        return false;
+    }
+
     /** Returns whether the scores come from the markup of a web page. */
     default boolean readsMarkup() {
         return false;

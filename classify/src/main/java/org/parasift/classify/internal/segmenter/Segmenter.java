@@ -14,11 +14,10 @@ import org.parasift.classify.internal.tree.Ensemble;
  *
  * @param gaps scores the gaps between words
  * @param joins gives the log-odds that a line break lies inside a paragraph, from {@link JoinFeatures}
- * @param pieces gives the log-odds that a piece is boilerplate, from {@link PieceColumns}. The models of format version 5
- *     have other columns.
+ * @param segmentTrees gives the log-odds that a segment is boilerplate; a network ignores these and the thresholds
  */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
-public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble pieces, Thresholds thresholds) {
+public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble segmentTrees, Thresholds thresholds) {
     /**
      * The scores of a gap from which lines are divided, as log-odds.
      *
@@ -52,31 +51,10 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
                 }
             }
         }
-
-        /** Returns what to add to the log-odds of a piece, so that the threshold for lines drops it from its own. */
-        public double offset(Piece.Kind kind) {
-            double own =
-                    kind == Piece.Kind.ATTACHED ? attached : kind == Piece.Kind.SENTENCE ? otherLanguage : flattened;
-            return PieceColumns.logOdds(line) - PieceColumns.logOdds(own);
-        }
-
-        /** Moves one of the thresholds as far, in log-odds, as a user has moved the one for lines. */
-        public double moved(double threshold, double lineThreshold) {
-            if (lineThreshold == line) {
-                return threshold;
-            }
-            double shift = PieceColumns.logOdds(lineThreshold) - PieceColumns.logOdds(line);
-            return 1 / (1 + StrictMath.exp(-PieceColumns.logOdds(threshold) - shift));
-        }
     }
 
     public Segmenter {
         requireColumns(joins, JoinFeatures.NAMES);
-    }
-
-    /** Returns whether lines are divided before they are scored. The models of format version 5 divide them afterwards. */
-    public boolean dividesFirst() {
-        return pieces.columns().equals(PieceColumns.NAMES);
     }
 
     /** Throws {@link IllegalArgumentException} unless some trees have one output and the expected columns. */
@@ -95,7 +73,7 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
         to.writeDouble(margins.removal);
         to.writeDouble(margins.attached);
         TreeSection.write(joins.nodes(), to);
-        TreeSection.write(pieces.nodes(), to);
+        TreeSection.write(segmentTrees.nodes(), to);
         to.writeDouble(thresholds.flattened);
         to.writeDouble(thresholds.attached);
         to.writeDouble(thresholds.otherLanguage);

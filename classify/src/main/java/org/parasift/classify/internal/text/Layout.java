@@ -21,6 +21,9 @@ public final class Layout {
     /** The forms that the Markdown syntax of units shows. */
     private final Map<Integer, LineForm> markdownForms;
 
+    /** The same, unless a unit is a database field or a date in a timeline; null until they are first needed. */
+    private @Nullable Map<Integer, LineForm> confirmedMarkdownForms;
+
     private final int[] paragraphOf;
     private final int[] lineCounts;
     private final boolean[] isTable;
@@ -185,10 +188,16 @@ public final class Layout {
         return forms;
     }
 
-    /** Returns a paragraph's form if it has Markdown syntax. Unlike {@link #forms}, this costs nothing in plain text. */
+    /** Returns a paragraph's form if it has Markdown syntax. Unlike {@link #forms}, this runs no line patterns. */
     @SuppressWarnings("exports") // exported only for Parasift's other jars
     public @Nullable LineForm markdownForm(int paragraph) {
-        return LineForm.at(paragraph, markdownForms) == null ? null : forms().get(paragraph);
+        if (LineForm.at(paragraph, markdownForms) == null) {
+            return null;
+        }
+        if (confirmedMarkdownForms == null) {
+            confirmedMarkdownForms = forms == null ? LineForms.ofMarkdown(texts, markdownForms) : forms;
+        }
+        return confirmedMarkdownForms.get(paragraph);
     }
 
     /** Returns the number of lines in the original article. */

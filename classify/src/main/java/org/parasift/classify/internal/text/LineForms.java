@@ -94,10 +94,19 @@ public final class LineForms {
     static Map<Integer, LineForm> of(String[] plain, Map<Integer, LineForm> markdown) {
         LineForms found = new LineForms(plain, true);
         found.addLines();
-        found.forms.putAll(markdown);
-        found.addFields();
-        found.addDates();
-        return found.forms;
+        return found.with(markdown);
+    }
+
+    /** Does the same without the {@link LinePatterns}, which cannot change the form of a text with Markdown syntax. */
+    static Map<Integer, LineForm> ofMarkdown(String[] plain, Map<Integer, LineForm> markdown) {
+        return new LineForms(plain, true).with(markdown);
+    }
+
+    private Map<Integer, LineForm> with(Map<Integer, LineForm> markdown) {
+        forms.putAll(markdown);
+        addFields();
+        addDates();
+        return forms;
     }
 
     private void addLines() {
@@ -179,9 +188,9 @@ public final class LineForms {
         List<Integer> dates = new ArrayList<>();
         for (int p = 0; p + 1 < lines.length; p++) {
             if (lines[p].length() <= LONGEST_DATE
+                    && ONLY_DATE.matcher(lines[p]).matches()
                     && LinePatterns.isSentence(lines[p + 1])
-                    && (dates.isEmpty() || LinePatterns.isSentence(lines[p - 1]))
-                    && ONLY_DATE.matcher(lines[p]).matches()) {
+                    && (dates.isEmpty() || LinePatterns.isSentence(lines[p - 1]))) {
                 dates.add(p);
             }
         }

@@ -1,0 +1,22 @@
+package org.parasift.classify.internal.legacy;
+
+import java.util.Optional;
+import org.parasift.classify.internal.pipeline.CompiledModel;
+import org.parasift.classify.internal.pipeline.PassFactory;
+import org.parasift.classify.internal.pipeline.Passes;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.SegmentFinder;
+
+/** Lists the passes of a network to which {@code Model.withOtherLanguages} has added trees for other languages. */
+public record OtherLanguageTreePasses(PassFactory network) implements PassFactory {
+    @Override
+    public Passes passes(CompiledModel model, TextModelScorer scorer) {
+        return network.passes(model, scorer)
+                .scoringOtherLanguagesWith(new ScoringPass(scorer, model.languageNeutral(), model.language()));
+    }
+
+    @Override
+    public Optional<SegmentFinder> segmentFinder(CompiledModel model, TextModelScorer scorer) {
+        return network.segmentFinder(model, scorer);
+    }
+}

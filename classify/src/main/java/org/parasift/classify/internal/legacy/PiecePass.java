@@ -1,0 +1,100 @@
+package org.parasift.classify.internal.legacy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.UnitLayout;
+import org.parasift.classify.internal.legacy.pieces.PieceColumns;
+import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
+import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.PieceRow;
+import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
+
+/** Corrects the scores of the pieces of divided paragraphs, which were computed as if each were a whole paragraph. */
+public final class PiecePass implements Pass {
+    /**
+     * The number of characters above which the trees may lower the score of a piece, but not raise it. They read character
+     * counts and take large ones for a sign of boilerplate, whereas the paragraph model keeps a story of any length.
+     */
+    private static final int LONG_TEXT = 30_000;
+
+    private final Segmenter segmenter;
+    private final TextModelScorer textScorer;
+    private final OutputLayer outputLayer;
+
+    public PiecePass(Segmenter segmenter, TextModelScorer textScorer) {
+        this.segmenter = segmenter;
+        this.textScorer = textScorer;
+        this.outputLayer = OutputLayer.logistic(textScorer.model().outputLayer().labels());
+    }
+
+    @Override
+    public void run(UnitTable table) {
+        UnitLayout layout = table.layout();
+        if (layout == null || layout.pieces().isEmpty()) {
+            return;
+        }
+        PieceColumns columns = columns(table, layout);
+        boolean isLong = columns.characters() > LONG_TEXT;
+        for (int i = 0; i < table.size(); i++) {
+            Unit unit = table.get(i);
+            if (isScoredPiece(unit, layout)) {
+                double logOdds = segmenter.segmentTrees().score(columns.row(i))
+                        + PieceThresholds.offset(segmenter.thresholds(), layout.kind(i));
+                if (isLong) {
+                    logOdds = Math.min(logOdds, PieceColumns.logOdds(unit.scores.probability()));
+                }
+                unit.pieceScores = new UnitScores(textScorer);
+                unit.pieceScores.compute(new PieceScorer(outputLayer, unit.scores, logOdds), i);
+            }
+        }
+    }
+
+    private static boolean isScoredPiece(Unit unit, UnitLayout layout) {
+        return layout.kind(unit.index) != Piece.Kind.LINE
+                && !unit.scores.scorer().basis(unit.index).isUnreadable();
+    }
+
+    private static PieceColumns columns(UnitTable table, UnitLayout layout) {
+        List<String> texts = new ArrayList<>(table.size());
+        double[] spam = new double[table.size()];
+        for (int i = 0; i < spam.length; i++) {
+            texts.add(layout.layout().text(i));
+            spam[i] = table.get(i).scores.probability();
+        }
+        return new PieceColumns(texts, layout.pieces(), spam, table.isOtherLanguage());
+    }
+
+    /** Returns the inputs that this pass has given the trees, in order to train them. */
+    public static List<PieceRow> rows(UnitTable table) {
+        UnitLayout layout = table.layout();
+        if (layout == null || layout.pieces().isEmpty()) {
+            return List.of();
+        }
+        int[] starts = new int[table.size()];
+        int[] ends = new int[table.size()];
+        for (Span span : layout.spans()) {
+            if (span.role() == Span.Role.CONTENT) {
+                starts[span.unit()] = ends[span.unit()] == 0 ? span.start() : starts[span.unit()];
+                ends[span.unit()] = span.end();
+            }
+        }
+        PieceColumns columns = columns(table, layout);
+        return IntStream.range(0, table.size())
+                .filter(i -> isScoredPiece(table.get(i), layout))
+                .mapToObj(i -> new PieceRow(
+                        columns.row(i),
+                        layout.kind(i),
+                        starts[i],
+                        ends[i],
+                        layout.tied().get(i)))
+                .toList();
+    }
+}

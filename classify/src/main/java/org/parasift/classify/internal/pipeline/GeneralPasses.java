@@ -1,0 +1,38 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.internal.pass.DecisionPass;
+import org.parasift.classify.internal.pass.LinePass;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.SegmentFinder;
+
+/** Lists the passes of a general text classifier, which reads each line as it is. */
+public final class GeneralPasses implements PassFactory {
+    @Override
+    public Passes passes(CompiledModel model, TextModelScorer scorer) {
+        return new Passes(
+                new LinePass(scorer.text()),
+                Pass.SKIP,
+                scoring(scorer),
+                Pass.SKIP,
+                List.of(),
+                new DecisionPass(model.policy(), model.topicPolicy(), false),
+                model.templatePass(scorer),
+                Pass.SKIP);
+    }
+
+    /** Creates a pass that scores every unit with the text model, whatever its language. */
+    static Pass scoring(TextModelScorer scorer) {
+        return table -> {
+            scorer.start(table.settings().site());
+            table.score(scorer);
+        };
+    }
+
+    @Override
+    public Optional<SegmentFinder> segmentFinder(CompiledModel model, TextModelScorer scorer) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,65 @@
+package org.parasift.classify.internal.legacy.columns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.StoredTrees;
+import org.parasift.classify.Trees;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.tree.UsedColumns;
+
+class VoiceColumnsTest {
+    private final VoiceColumns voice = new VoiceColumns();
+
+    private float value(String column, int paragraph, String... texts) {
+        voice.open(texts.length, UsedColumns.ALL);
+        for (String text : texts) {
+            voice.add(text, 0, 0);
+        }
+        float[] row = new float[VoiceColumns.NAMES.size()];
+        voice.fill(paragraph, row, 0);
+        return row[VoiceColumns.NAMES.indexOf(column)];
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            line:we       | 2 | We need our readers.
+            line:we       | 0 | The US warned Iran.
+            line:we       | 0 | “We will defend our border,” he said.
+            line:we       | 0 | 'We won't give up our land,' he said.
+            line:we       | 1 | "No," he said, and we believed him.
+            line:you      | 1 | Iran's rulers won't tell you
+            line:i        | 0 | Iñárritu émigré
+            line:reported | 2 | "No," he said.
+            """)
+    void countsWordsOutsideQuotations(String column, float expected, String text) {
+        assertThat(value(column, 0, text)).isEqualTo(expected);
+    }
+
+    @Test
+    void distinguishesAChangeOfVoiceFromAnOpinionColumn() {
+        String news = "The two armies withdrew from the river.";
+        String personal = "I do not think that we can trust them.";
+        assertThat(value("context:personal-before", 2, news, news, personal))
+                .isLessThan(value("context:personal-before", 2, personal, personal, personal));
+    }
+
+    @Test
+    void storedModelsWithoutTheseColumnsStillLoad() {
+        Model model = StoredTrees.model();
+        List<String> all = model.secondColumns();
+        List<String> older = all.subList(0, all.indexOf(VoiceColumns.NAMES.get(0)));
+        Trees trees = Trees.builder(older, new double[] {3, -9}).build();
+        List<Verdict> verdicts = ArticleCleaner.of(
+                        ParagraphClassifier.of(model.anySubject().withSecondTrees(trees)))
+                .clean("The two armies withdrew from the river.\nThey will meet again on Monday.")
+                .verdicts();
+        assertThat(verdicts).extracting(Verdict::label).containsExactly("spam", "spam");
+    }
+}
