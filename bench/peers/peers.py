@@ -24,6 +24,8 @@ from systems import Record, System, for_articles, for_pages
 OURS = "Parasift"
 SPEED = "MB/s"
 _PASSES = 4  # at least; the first half is warm-up
+_JAVA_MEGABYTES = 60  # at least; the JIT compiler responds to the work done, whatever time that takes
+_MOST_PASSES = 1000
 _LINE_BREAK = re.compile("[\n\v\f\r\x85\u2028\u2029]")
 _INVISIBLE = re.compile("^[\\s\u200b-\u200f\u2060\ufeff\xad]+|[\\s\u200b-\u200f\u2060\ufeff\xad]+$")
 _CITATION = re.compile(r"\[\d*]|\[edit]|\[citation needed]")  # C4 deletes these from the lines it keeps
@@ -114,8 +116,8 @@ def measure(
     for name, system in systems.items():
         print(f"running {name} on {field}", file=sys.stderr)
         times: list[float] = []
-        # The JIT compiler shares the core, so Java needs longer to reach its final speed.
-        while len(times) < (_PASSES if seconds else 1) or sum(times) < seconds * (4 if name == OURS else 1):
+        passes = max(_PASSES, min(_MOST_PASSES, _JAVA_MEGABYTES / megabytes)) if name == OURS else _PASSES
+        while len(times) < (passes if seconds else 1) or sum(times) < seconds:
             start = time.perf_counter()
             outputs[name] = system(records)
             times.append(time.perf_counter() - start)
@@ -220,9 +222,9 @@ def tables(
     )
     speed = (
         "One Python process calls every system, pinned to one core together with Parasift's JVM. Each system repeats"
-        " its input at least four times and for 5 s, or 20 s for Parasift, whose JIT compiler shares the core. Speeds"
-        " are the median of the later half of the passes, in MB of input. The first pass includes starting Java and"
-        " loading models."
+        f" its input at least four times and for 5 s. Parasift continues for {_JAVA_MEGABYTES} MB, so that its JIT"
+        " compiler can finish; shorter runs on one core are several times slower. Speeds are the median of the later"
+        " half of the passes, in MB of input. The first pass includes starting Java and loading models."
     )
     if fasttext:
         text += (
