@@ -24,7 +24,7 @@ import org.parasift.text.Paragraph;
  * @param language the code of the article's language
  */
 record ArticleAnalysis(
-        Spans paragraphs, Spans segments, Set<Integer> continuations, Optional<Topic> topic, String language) {
+        Results paragraphs, Results segments, Set<Integer> continuations, Optional<Topic> topic, String language) {
     ArticleAnalysis {
         continuations = Set.copyOf(continuations);
     }
@@ -35,23 +35,23 @@ record ArticleAnalysis(
      * @param verdicts the predictions in text order
      * @param templates the site templates that decide some of them, by index
      */
-    record Spans(List<Verdict> verdicts, Map<Integer, Template> templates) {
-        Spans {
+    record Results(List<Verdict> verdicts, Map<Integer, Template> templates) {
+        Results {
             verdicts = List.copyOf(verdicts);
             templates = Map.copyOf(templates);
         }
 
         /** Copies the results out of their units. */
-        static Spans of(List<ScoredSegment> spans) {
-            List<Verdict> verdicts = new ArrayList<>(spans.size());
+        static Results of(List<ScoredSegment> segments) {
+            List<Verdict> verdicts = new ArrayList<>(segments.size());
             Map<Integer, Template> templates = new HashMap<>();
-            for (ScoredSegment span : spans) {
-                if (span.unit().prediction.scores().scorer() instanceof TemplateScorer scorer) {
+            for (ScoredSegment segment : segments) {
+                if (segment.unit().prediction.scores().scorer() instanceof TemplateScorer scorer) {
                     templates.put(verdicts.size(), scorer.template());
                 }
-                verdicts.add(verdict(span.unit(), span.span()));
+                verdicts.add(verdict(segment.unit(), segment.range()));
             }
-            return new Spans(verdicts, templates);
+            return new Results(verdicts, templates);
         }
 
         Optional<Template> template(int index) {
@@ -60,10 +60,10 @@ record ArticleAnalysis(
     }
 
     /** Copies the prediction of a unit, for a paragraph or segment in it. */
-    static Verdict verdict(Unit unit, Paragraph span) {
+    static Verdict verdict(Unit unit, Paragraph range) {
         UnitPrediction prediction = unit.prediction;
         return new Verdict(
-                span,
+                range,
                 prediction.labels().get(prediction.label()),
                 prediction.probabilities()[prediction.label()],
                 unit.decision,

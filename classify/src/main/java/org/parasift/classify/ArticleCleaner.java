@@ -46,8 +46,8 @@ public final class ArticleCleaner {
     }
 
     /**
-     * Creates a cleaner that uses the built-in models for English text and for web pages. It also removes English
-     * articles that are not about geopolitics, unless you call {@link #anyTopic()}.
+     * Creates a cleaner that uses the built-in models for text and for web pages. It also removes articles that are
+     * not about geopolitics, in the languages of the topic model, unless you call {@link #anyTopic()}.
      *
      * @return a cleaner with no phrase rules
      */

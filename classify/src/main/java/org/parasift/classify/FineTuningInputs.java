@@ -35,8 +35,8 @@ public interface FineTuningInputs {
         UnitTable table = pipeline.analyzer().analyze(article, classifier.settings());
         for (int line = 0; line < table.lines(); line++) {
             UnitScores scores = table.ofLine(line).prediction.scores();
-            if (scores.scorer() instanceof PieceScorer piece) {
-                scores = piece.asParagraph();
+            if (scores.scorer() instanceof PieceScorer segment) {
+                scores = segment.asParagraph();
             }
             if (scores.scorer() instanceof TextModelScorer scorer) {
                 Page page = scorer.text().page();

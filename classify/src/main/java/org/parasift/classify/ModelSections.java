@@ -171,7 +171,7 @@ final class ModelSections {
             }
             Link[] link = {Link.EITHER};
             Scorer scorer = file.optional("NETW", ModelSections::readNetwork)
-                    .orElseGet(() -> file.required(trees ? "TREE" : "LINR", from -> {
+                    .orElseGet(() -> file.<Scorer>required(trees ? "TREE" : "LINR", from -> {
                         link[0] = Link.values()[from.readChoice(Link.values().length, "link")];
                         if (trees) {
                             return new TreeScorer(TreeSection.readEnsemble(from), smoothing, second);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.internal.language.EnglishCheck;
-import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.SourceRange;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.layout.UnitReader;
 import org.parasift.classify.internal.network.Network;
@@ -64,10 +64,10 @@ public final class NetworkRows {
         long prose = NetworkInputs.prose(units);
         int[] starts = new int[size];
         int[] ends = new int[size];
-        for (Span span : units.spans()) {
-            if (span.role() == Span.Role.CONTENT) {
-                starts[span.unit()] = ends[span.unit()] == 0 ? span.start() : starts[span.unit()];
-                ends[span.unit()] = span.end();
+        for (SourceRange range : units.ranges()) {
+            if (range.role() == SourceRange.Role.CONTENT) {
+                starts[range.unit()] = ends[range.unit()] == 0 ? range.start() : starts[range.unit()];
+                ends[range.unit()] = range.end();
             }
         }
         List<List<UnitRow>> windows = new ArrayList<>();

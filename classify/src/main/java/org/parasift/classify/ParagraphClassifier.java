@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.ArticleAnalysis.Spans;
+import org.parasift.classify.ArticleAnalysis.Results;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -320,7 +320,7 @@ public final class ParagraphClassifier {
      */
     public List<Verdict> classifySegments(Article article) {
         return analyzers.use(analyzer -> segments(analyzer, article).stream()
-                .map(segment -> verdict(segment.unit(), segment.span()))
+                .map(segment -> verdict(segment.unit(), segment.range()))
                 .toList());
     }
 
@@ -332,7 +332,7 @@ public final class ParagraphClassifier {
      */
     public List<Explanation> explainSegments(Article article) {
         return analyzers.use(analyzer -> segments(analyzer, article).stream()
-                .map(segment -> segment.unit().prediction.explain(verdict(segment.unit(), segment.span())))
+                .map(segment -> segment.unit().prediction.explain(verdict(segment.unit(), segment.range())))
                 .toList());
     }
 
@@ -408,12 +408,12 @@ public final class ParagraphClassifier {
     ArticleAnalysis analyze(Article article, boolean wholeLines) {
         return analyzers.use(analyzer -> {
             UnitTable table = newTable(analyzer, article);
-            Spans paragraphs = Spans.of(ScoredSegment.wholeLines(article, table));
-            Spans segments = paragraphs;
+            Results paragraphs = Results.of(ScoredSegment.wholeLines(article, table));
+            Results segments = paragraphs;
             Set<Integer> continuations = Set.of();
             if (!wholeLines && model.segmentModel().isPresent()) {
                 List<ScoredSegment> found = analyzer.segments(table);
-                segments = Spans.of(found);
+                segments = Results.of(found);
                 continuations = ArticleAnalysis.continuations(found);
             }
             Optional<Topic> topic =

@@ -33,10 +33,10 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
 
         /** Returns whether this is kept, and is a complete sentence or too long to be a fragment of a line. */
         private boolean isKeptSentence(Article article) {
-            Paragraph span = verdict.paragraph();
+            Paragraph range = verdict.paragraph();
             return !isDropped()
-                    && (span.length() > LONGEST_FRAGMENT
-                            || SentenceBoundaries.isTerminated(article.text(), span.end()));
+                    && (range.length() > LONGEST_FRAGMENT
+                            || SentenceBoundaries.isTerminated(article.text(), range.end()));
         }
 
         private Entry overridden(Phrase phrase, String dropLabel) {

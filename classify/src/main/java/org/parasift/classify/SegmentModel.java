@@ -21,13 +21,13 @@ public final class SegmentModel {
      *
      * @param gaps three scores for the gap between two words
      * @param joins decides whether a line continues on the next
-     * @param pieces decides whether a part of a line is boilerplate
+     * @param segments decides whether a part of a line is boilerplate
      * @param limits the margins {@code sentence}, {@code unpunctuated}, {@code removal} and {@code divide}, and the thresholds {@code flattened}, {@code attached},
      *     {@code other-language} and {@code line}
      * @return the model
      * @throws IllegalArgumentException if a part does not have the expected features, or a limit is missing
      */
-    public static SegmentModel of(TextScores gaps, Trees joins, Trees pieces, Map<String, Double> limits) {
+    public static SegmentModel of(TextScores gaps, Trees joins, Trees segments, Map<String, Double> limits) {
         Segmenter segmenter = new Segmenter(
                 new GapModel(gaps.weights()),
                 new Segmenter.Margins(
@@ -36,7 +36,7 @@ public final class SegmentModel {
                         limit(limits, "removal"),
                         limit(limits, "divide")),
                 joins.ensemble(),
-                pieces.ensemble(),
+                segments.ensemble(),
                 new Segmenter.Thresholds(
                         limit(limits, "flattened"),
                         limit(limits, "attached"),

@@ -14,7 +14,7 @@ public final class SegmentRows {
     /**
      * Creates an extractor.
      *
-     * @param model a news model with a segment model, whose trees for pieces have no effect on the rows
+     * @param model a news model with a segment model, whose trees for segments have no effect on the rows
      */
     public SegmentRows(Model model) {
         this.analyzer = model.pipeline().analyzer();
@@ -24,7 +24,7 @@ public final class SegmentRows {
      * Divides and scores an article as the model does.
      *
      * @param article the article
-     * @return a row for each piece of a divided paragraph; the rows are internal, and may change in any release
+     * @return a row for each segment of a divided paragraph; the rows are internal, and may change in any release
      */
     public List<PieceRow> extract(Article article) {
         return PiecePass.rows(analyzer.analyze(article, ArticleSettings.DEFAULT.withAnyTopic(true)));

@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.SourceRange.Role;
 
 /** Finds the lorem ipsum of paywalls and unfinished templates, which would pass for a story in an unknown language. */
 final class FillerText {
-    /** The words of the traditional passage and of its common generators. Those of one or two letters say nothing. */
+    /** The words of the traditional text and of its common generators. Those of one or two letters say nothing. */
     private static final Set<String> WORDS = Set.of("""
             accumsan adipiscing adipisicing aenean aliqua aliquam aliquet aliquip amet anim ante arcu auctor augue \
             aute bibendum blandit cillum commodo condimentum congue consectetur consequat convallis cras culpa \
@@ -33,28 +33,28 @@ final class FillerText {
 
     private FillerText() {}
 
-    /** Marks the passages of filler as unscored, and returns the others. A text of nothing else stays as it is. */
-    static List<Passage> without(List<Passage> passages, String source, UnscoredLines unscored) {
+    /** Marks the paragraphs of filler as unscored, and returns the others. A text of nothing else stays as it is. */
+    static List<VisibleParagraph> without(List<VisibleParagraph> paragraphs, String source, UnscoredLines unscored) {
         if (!source.contains("ipsum")) {
-            return passages;
+            return paragraphs;
         }
-        Map<Boolean, List<Passage>> byFiller =
-                passages.stream().collect(Collectors.partitioningBy(FillerText::isFiller));
-        List<Passage> others = byFiller.getOrDefault(false, List.of());
+        Map<Boolean, List<VisibleParagraph>> byFiller =
+                paragraphs.stream().collect(Collectors.partitioningBy(FillerText::isFiller));
+        List<VisibleParagraph> others = byFiller.getOrDefault(false, List.of());
         if (others.isEmpty()) {
-            return passages;
+            return paragraphs;
         }
-        for (Passage filler : byFiller.getOrDefault(true, List.of())) {
+        for (VisibleParagraph filler : byFiller.getOrDefault(true, List.of())) {
             filler.lines().forEach(line -> unscored.addFixed(line, Role.FILLER));
         }
         return others;
     }
 
     /** Tests whether nearly all words are filler. A sentence that quotes it has too many others. */
-    private static boolean isFiller(Passage passage) {
+    private static boolean isFiller(VisibleParagraph paragraph) {
         int words = 0;
         int others = 0;
-        for (Matcher word = WORD.matcher(passage.text()); word.find(); words++) {
+        for (Matcher word = WORD.matcher(paragraph.text()); word.find(); words++) {
             others += WORDS.contains(word.group().toLowerCase(Locale.ROOT)) ? 0 : 1;
         }
         return words >= FEWEST_WORDS && 5 * others <= words;

@@ -19,31 +19,31 @@ final class IntroducedLists {
 
     private IntroducedLists() {}
 
-    /** Makes these items depend on their introduction, and returns the other passages. */
-    static List<Passage> withoutLinkedItems(
-            List<Passage> passages, MarkdownLines structure, VisibleText visible, UnscoredLines unscored) {
+    /** Makes these items depend on their introduction, and returns the other paragraphs. */
+    static List<VisibleParagraph> withoutLinkedItems(
+            List<VisibleParagraph> paragraphs, MarkdownLines structure, VisibleText visible, UnscoredLines unscored) {
         if (!visible.hasLinks()) {
-            return passages;
+            return paragraphs;
         }
-        Predicate<Passage> isLink = passage -> visible.isOnlyLinks(passage.start(), passage.end());
-        List<Passage> others = new ArrayList<>(passages.size());
-        for (int first = 0, end; first < passages.size(); first = end) {
-            Passage introduction = passages.get(first);
+        Predicate<VisibleParagraph> isLink = paragraph -> visible.isOnlyLinks(paragraph.start(), paragraph.end());
+        List<VisibleParagraph> others = new ArrayList<>(paragraphs.size());
+        for (int first = 0, end; first < paragraphs.size(); first = end) {
+            VisibleParagraph introduction = paragraphs.get(first);
             others.add(introduction);
             end = first + 1;
             if (!isIntroduction(introduction, structure) || isLink.test(introduction)) {
                 continue;
             }
             boolean hasColon = introduction.text().endsWith(":");
-            while (end < passages.size()
-                    && structure.isListItem(passages.get(end).firstLine().index())
-                    && (hasColon || isNumbered(passages.get(end)))) {
+            while (end < paragraphs.size()
+                    && structure.isListItem(paragraphs.get(end).firstLine().index())
+                    && (hasColon || isNumbered(paragraphs.get(end)))) {
                 end++;
             }
-            List<Passage> items = passages.subList(first + 1, end);
+            List<VisibleParagraph> items = paragraphs.subList(first + 1, end);
             boolean isStory = !items.stream().allMatch(isLink)
                     || (hasColon && items.stream().allMatch(item -> words(item) <= LONGEST_NAME));
-            for (Passage item : items) {
+            for (VisibleParagraph item : items) {
                 if (isStory && isLink.test(item)) {
                     item.lines().forEach(line -> unscored.addDependent(line, introduction.firstLine()));
                 } else {
@@ -54,19 +54,19 @@ final class IntroducedLists {
         return others;
     }
 
-    private static boolean isIntroduction(Passage passage, MarkdownLines structure) {
-        String text = passage.text();
+    private static boolean isIntroduction(VisibleParagraph paragraph, MarkdownLines structure) {
+        String text = paragraph.text();
         boolean isComplete = text.endsWith(":")
                 || (text.endsWith(".")
-                        && !structure.isListItem(passage.firstLine().index()));
-        return passage.kind().isProse() && isComplete && words(passage) >= SHORTEST_INTRODUCTION;
+                        && !structure.isListItem(paragraph.firstLine().index()));
+        return paragraph.kind().isProse() && isComplete && words(paragraph) >= SHORTEST_INTRODUCTION;
     }
 
-    private static boolean isNumbered(Passage item) {
+    private static boolean isNumbered(VisibleParagraph item) {
         return Chars.isDigit(item.text().charAt(0));
     }
 
-    private static long words(Passage passage) {
-        return 1 + passage.text().chars().filter(c -> c == ' ').count();
+    private static long words(VisibleParagraph paragraph) {
+        return 1 + paragraph.text().chars().filter(c -> c == ' ').count();
     }
 }

@@ -2,9 +2,9 @@ package org.parasift.classify.internal.layout;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.SourceRange.Role;
 import org.parasift.classify.internal.segmenter.LiteralBreaks;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -12,45 +12,46 @@ import org.parasift.text.Paragraph;
 final class RestoredLines {
     private RestoredLines() {}
 
-    /** Returns an article with a line for each piece of a merged line, or the same one if it has none. */
+    /** Returns an article with a line for each segment of a merged line, or the same one if it has none. */
     static Article of(Article source, UnitLayout layout) {
-        List<Paragraph> ranges = new ArrayList<>();
-        Span previous = null;
-        for (Span span : layout.spans()) {
-            Paragraph line = source.paragraphs().get(span.line());
-            boolean sameLine = previous != null && previous.line() == span.line();
-            if (previous != null && sameLine && isOneParagraph(previous, span, layout)) {
-                Paragraph last = ranges.remove(ranges.size() - 1);
-                ranges.add(new Paragraph(last.index(), last.block(), last.start(), Math.max(last.end(), span.end())));
+        List<Paragraph> restored = new ArrayList<>();
+        SourceRange previous = null;
+        for (SourceRange range : layout.ranges()) {
+            Paragraph line = source.paragraphs().get(range.line());
+            boolean sameLine = previous != null && previous.line() == range.line();
+            if (previous != null && sameLine && isOneParagraph(previous, range, layout)) {
+                Paragraph last = restored.remove(restored.size() - 1);
+                restored.add(
+                        new Paragraph(last.index(), last.block(), last.start(), Math.max(last.end(), range.end())));
             } else {
-                ranges.add(new Paragraph(span.line(), line.block(), span.start(), span.end()));
+                restored.add(new Paragraph(range.line(), line.block(), range.start(), range.end()));
             }
-            previous = span;
+            previous = range;
         }
-        return ranges.size() == source.paragraphs().size() ? source : write(source, ranges);
+        return restored.size() == source.paragraphs().size() ? source : write(source, restored);
     }
 
     /** Boilerplate that is attached to an ordinary paragraph does not show a missing line break. */
-    private static boolean isOneParagraph(Span first, Span second, UnitLayout layout) {
+    private static boolean isOneParagraph(SourceRange first, SourceRange second, UnitLayout layout) {
         if (second.start() < first.end()) {
             return true;
         }
         return first.role() == Role.CONTENT
                 && second.role() == Role.CONTENT
-                && layout.kind(second.unit()) == Piece.Kind.ATTACHED
-                && layout.pieces().get(first.unit()).line()
-                        == layout.pieces().get(second.unit()).line();
+                && layout.kind(second.unit()) == Segment.Kind.ATTACHED
+                && layout.segments().get(first.unit()).line()
+                        == layout.segments().get(second.unit()).line();
     }
 
     /** Takes ranges with the index and block of their line. */
-    private static Article write(Article source, List<Paragraph> ranges) {
-        StringBuilder text = new StringBuilder(source.text().length() + ranges.size());
-        List<Paragraph> lines = new ArrayList<>(ranges.size());
+    private static Article write(Article source, List<Paragraph> restored) {
+        StringBuilder text = new StringBuilder(source.text().length() + restored.size());
+        List<Paragraph> lines = new ArrayList<>(restored.size());
         int block = 0;
-        for (int i = 0; i < ranges.size(); i++) {
-            Paragraph range = ranges.get(i);
+        for (int i = 0; i < restored.size(); i++) {
+            Paragraph range = restored.get(i);
             if (i > 0) {
-                Paragraph previous = ranges.get(i - 1);
+                Paragraph previous = restored.get(i - 1);
                 boolean blank = previous.index() == range.index()
                         ? LiteralBreaks.isBlankLine(source.text(), previous.end(), range.start())
                         : previous.block() != range.block();

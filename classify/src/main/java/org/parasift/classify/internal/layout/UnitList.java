@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.parasift.classify.internal.layout.Span.Role;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.layout.SourceRange.Role;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
 import org.parasift.classify.internal.text.Punctuation;
@@ -19,9 +19,9 @@ import org.parasift.text.Paragraph;
 final class UnitList {
     private final VisibleText visible;
     private final List<String> texts = new ArrayList<>();
-    private final List<Passage> passages = new ArrayList<>();
-    private final List<Piece> pieces = new ArrayList<>();
-    private final List<Span> spans = new ArrayList<>();
+    private final List<VisibleParagraph> paragraphs = new ArrayList<>();
+    private final List<Segment> segments = new ArrayList<>();
+    private final List<SourceRange> ranges = new ArrayList<>();
     private final Map<Integer, LineForm> markdownForms = new HashMap<>();
     private final BitSet tied = new BitSet();
     private final BitSet cards = new BitSet();
@@ -32,25 +32,25 @@ final class UnitList {
         this.visible = visible;
     }
 
-    /** Adds a passage as one unit. */
-    void add(Passage passage, Piece whole) {
-        for (Paragraph line : passage.lines()) {
-            spans.add(new Span(line.index(), line.start(), line.end(), Role.CONTENT, texts.size()));
+    /** Adds a paragraph as one unit. */
+    void add(VisibleParagraph paragraph, Segment whole) {
+        for (Paragraph line : paragraph.lines()) {
+            ranges.add(new SourceRange(line.index(), line.start(), line.end(), Role.CONTENT, texts.size()));
         }
-        addUnit(passage, whole, passage.start(), passage.end());
+        addUnit(paragraph, whole, paragraph.start(), paragraph.end());
     }
 
-    /** Adds the pieces of a passage, given their {@linkplain PassageCuts#ranges ranges} and which are tied. */
-    void add(Passage passage, List<Piece> own, int[] ranges, Predicate<Integer> isTied) {
+    /** Adds the segments of a paragraph, given their {@linkplain SourceCuts#offsets offsets} and which are tied. */
+    void add(VisibleParagraph paragraph, List<Segment> own, int[] offsets, Predicate<Integer> isTied) {
         isDivided = true;
-        List<Paragraph> lines = passage.lines();
+        List<Paragraph> lines = paragraph.lines();
         for (int i = 0; i < own.size(); i++) {
-            int start = ranges[2 * i];
-            int end = ranges[2 * i + 1];
+            int start = offsets[2 * i];
+            int end = offsets[2 * i + 1];
             int next = Search.first(lines, line -> line.end() > start);
             for (; next < lines.size() && lines.get(next).start() < end; next++) {
                 Paragraph line = lines.get(next);
-                spans.add(new Span(
+                ranges.add(new SourceRange(
                         line.index(),
                         Math.max(start, line.start()),
                         Math.min(end, line.end()),
@@ -58,46 +58,46 @@ final class UnitList {
                         texts.size()));
             }
             tied.set(texts.size(), i > 0 && isTied.test(i));
-            addUnit(passage, own.get(i), start, end);
+            addUnit(paragraph, own.get(i), start, end);
         }
     }
 
-    private void addUnit(Passage passage, Piece piece, int sourceStart, int sourceEnd) {
+    private void addUnit(VisibleParagraph paragraph, Segment segment, int sourceStart, int sourceEnd) {
         if (visible.isOnlyLinks(sourceStart, sourceEnd)) {
             markdownForms.put(texts.size(), LineForm.LINKS);
-            cards.set(texts.size(), visible.isCard(passage.lines()));
-        } else if (passage.kind() == Passage.Kind.TITLE && !hasHeadline) {
+            cards.set(texts.size(), visible.isCard(paragraph.lines()));
+        } else if (paragraph.kind() == VisibleParagraph.Kind.TITLE && !hasHeadline) {
             markdownForms.put(texts.size(), LineForm.HEADLINE);
             hasHeadline = true;
         }
-        String text = passage.text().substring(piece.start(), piece.end());
-        if (passage.kind() == Passage.Kind.QUOTATION) {
+        String text = paragraph.text().substring(segment.start(), segment.end());
+        if (paragraph.kind() == VisibleParagraph.Kind.QUOTATION) {
             text = Quotations.straightened(Quotations.ofBlockQuote(text));
-        } else if (passage.visible().mayHave(Punctuation.CURLY_DOUBLE_QUOTE)) {
+        } else if (paragraph.visible().mayHave(Punctuation.CURLY_DOUBLE_QUOTE)) {
             text = Quotations.straightened(text);
         }
         texts.add(text);
-        passages.add(passage);
-        pieces.add(piece);
+        paragraphs.add(paragraph);
+        segments.add(segment);
     }
 
-    /** Returns the layout, whose spans refer to the lines of an article. */
+    /** Returns the layout, whose ranges refer to the lines of an article. */
     UnitLayout build(Article lines, UnscoredLines unscored) {
         BitSet attributions = Attributions.find(texts);
         List<Layout.Traits> traits = new ArrayList<>(texts.size());
         for (int unit = 0; unit < texts.size(); unit++) {
-            Passage passage = passages.get(unit);
+            VisibleParagraph paragraph = paragraphs.get(unit);
             traits.add(new Layout.Traits(
-                    passage.lines().size(),
-                    passage.kind() == Passage.Kind.TABLE,
-                    passage.kind() == Passage.Kind.SUBHEADING,
+                    paragraph.lines().size(),
+                    paragraph.kind() == VisibleParagraph.Kind.TABLE,
+                    paragraph.kind() == VisibleParagraph.Kind.SUBHEADING,
                     attributions.get(unit)));
         }
         unmarkOversizedCards();
         // A paragraph that continues after a page number precedes that line.
-        spans.sort(Comparator.comparingInt(Span::line));
-        Layout layout = Layout.ofUnits(PassageArticles.of(lines, passages, texts), texts, markdownForms, traits);
-        return new UnitLayout(layout, unscored.mergedWith(spans), isDivided ? pieces : List.of(), tied, cards);
+        ranges.sort(Comparator.comparingInt(SourceRange::line));
+        Layout layout = Layout.ofUnits(VisibleArticles.of(lines, paragraphs, texts), texts, markdownForms, traits);
+        return new UnitLayout(layout, unscored.mergedWith(ranges), isDivided ? segments : List.of(), tied, cards);
     }
 
     /** Unmarks a card with half of the text, because an unclosed anchor can enclose a whole article. */
@@ -105,7 +105,7 @@ final class UnitList {
         long length =
                 cards.isEmpty() ? 0 : texts.stream().mapToLong(String::length).sum();
         for (int unit = cards.nextSetBit(0); unit >= 0; unit = cards.nextSetBit(unit + 1)) {
-            cards.set(unit, 2L * passages.get(unit).text().length() < length);
+            cards.set(unit, 2L * paragraphs.get(unit).text().length() < length);
         }
     }
 }

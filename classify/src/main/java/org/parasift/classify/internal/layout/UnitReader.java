@@ -10,7 +10,7 @@ import org.parasift.classify.internal.markdown.Markdown;
 import org.parasift.classify.internal.segmenter.LearnedJoiner;
 import org.parasift.classify.internal.segmenter.LiteralBreaks;
 import org.parasift.classify.internal.segmenter.ParagraphDivider;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.text.LineGroups;
 import org.parasift.classify.internal.text.LineJoiner;
@@ -43,124 +43,128 @@ public final class UnitReader {
         MarkdownLines structure = new MarkdownLines(lines, markdown);
         char[] chars = lines.text().toCharArray();
         VisibleText visible = new VisibleText(lines, chars, markdown);
-        MarkdownPassages found = new MarkdownPassages(lines, markdown, structure, visible);
-        List<Passage> passages = normalized(chars.clone(), found.passages());
+        MarkdownParagraphs found = new MarkdownParagraphs(lines, markdown, structure, visible);
+        List<VisibleParagraph> paragraphs = normalized(chars.clone(), found.paragraphs());
         if (!structure.isWrapped()) {
-            passages = joined(lines, passages);
+            paragraphs = joined(lines, paragraphs);
         }
-        passages = FillerText.without(passages, lines.text(), found.unscored());
-        passages = IntroducedLists.withoutLinkedItems(passages, structure, visible, found.unscored());
+        paragraphs = FillerText.without(paragraphs, lines.text(), found.unscored());
+        paragraphs = IntroducedLists.withoutLinkedItems(paragraphs, structure, visible, found.unscored());
 
-        long length = length(passages);
+        long length = length(paragraphs);
         UnitList units = new UnitList(visible);
-        for (int index = 0; index < passages.size(); index++) {
-            Passage passage = withDoubleMarks(passages.get(index));
-            Piece whole = Piece.whole(index, passage.text().length());
-            if (divides && passage.text().length() >= shortestDivided && isDivisible(passage, visible)) {
-                addDivided(passage, whole, length, new PassageCuts(passage, lines.text(), markdown, structure), units);
+        for (int index = 0; index < paragraphs.size(); index++) {
+            VisibleParagraph paragraph = withDoubleMarks(paragraphs.get(index));
+            Segment whole = Segment.whole(index, paragraph.text().length());
+            if (divides && paragraph.text().length() >= shortestDivided && isDivisible(paragraph, visible)) {
+                addDivided(
+                        paragraph, whole, length, new SourceCuts(paragraph, lines.text(), markdown, structure), units);
             } else {
-                units.add(passage, whole);
+                units.add(paragraph, whole);
             }
         }
         UnitLayout layout = units.build(lines, found.unscored());
         return lines == source ? layout : inLinesOf(source, lines, layout);
     }
 
-    private static long length(List<Passage> passages) {
+    private static long length(List<VisibleParagraph> paragraphs) {
         long length = 0;
-        for (Passage passage : passages) {
-            length += passage.text().length();
+        for (VisibleParagraph paragraph : paragraphs) {
+            length += paragraph.text().length();
         }
         return length;
     }
 
-    private void addDivided(Passage passage, Piece whole, long articleLength, PassageCuts cuts, UnitList units) {
-        List<Piece> pieces = divider.divide(passage.text(), whole, articleLength, cuts::allows);
-        if (pieces.size() == 1) {
-            units.add(passage, whole);
+    private void addDivided(
+            VisibleParagraph paragraph, Segment whole, long articleLength, SourceCuts cuts, UnitList units) {
+        List<Segment> segments = divider.divide(paragraph.text(), whole, articleLength, cuts::allows);
+        if (segments.size() == 1) {
+            units.add(paragraph, whole);
         } else {
             units.add(
-                    passage,
-                    pieces,
-                    cuts.ranges(pieces),
-                    i -> divider.isDoubtfulGap(passage.text(), pieces.get(i - 1), pieces.get(i)));
+                    paragraph,
+                    segments,
+                    cuts.offsets(segments),
+                    i -> divider.isDoubtfulGap(paragraph.text(), segments.get(i - 1), segments.get(i)));
         }
     }
 
-    /** Returns an article with line breaks for its literal ones, and between the pieces of its merged lines. */
+    /** Returns an article with line breaks for its literal ones, and between the segments of its merged lines. */
     public Article restoreLineBreaks(Article source) {
         // A shorter line is divided only at attached boilerplate, which gets no line of its own.
         UnitLayout layout = read(source, true, screens ? ParagraphDivider.MERGED_ARTICLE : 0);
         return RestoredLines.of(source, layout);
     }
 
-    private static List<Passage> normalized(char[] chars, List<Passage> passages) {
+    private static List<VisibleParagraph> normalized(char[] chars, List<VisibleParagraph> paragraphs) {
         if (Tokenizer.normalize(chars, 0, chars.length) == chars.length) {
-            return passages;
+            return paragraphs;
         }
-        return passages.stream()
-                .map(passage -> passage.with(passage.visible().normalized()))
+        return paragraphs.stream()
+                .map(paragraph -> paragraph.with(paragraph.visible().normalized()))
                 .toList();
     }
 
     /** Joins the lines that the syntax does not explain: wrapped plain text, sentences broken at links, and plain tables. */
-    private List<Passage> joined(Article lines, List<Passage> passages) {
-        String[] texts = new String[passages.size()];
+    private List<VisibleParagraph> joined(Article lines, List<VisibleParagraph> paragraphs) {
+        String[] texts = new String[paragraphs.size()];
         for (int index = 0; index < texts.length; index++) {
-            texts[index] = passages.get(index).text();
+            texts[index] = paragraphs.get(index).text();
         }
         LineGroups groups = new LineGroups(
-                PassageArticles.firstLines(lines, passages),
-                PassageArticles.of(lines, passages, Arrays.asList(texts)),
+                VisibleArticles.firstLines(lines, paragraphs),
+                VisibleArticles.of(lines, paragraphs, Arrays.asList(texts)),
                 texts,
                 joiner,
-                index -> !passages.get(index).kind().isProse(),
-                index -> passages.get(index).visible().mayHave(Punctuation.CELL_BORDER));
-        Map<Integer, List<Passage>> byFirst = new HashMap<>();
-        for (int index = 0; index < passages.size(); index++) {
+                index -> !paragraphs.get(index).kind().isProse(),
+                index -> paragraphs.get(index).visible().mayHave(Punctuation.CELL_BORDER));
+        Map<Integer, List<VisibleParagraph>> byFirst = new HashMap<>();
+        for (int index = 0; index < paragraphs.size(); index++) {
             if (groups.first(index) != index) {
-                byFirst.computeIfAbsent(groups.first(index), first -> new ArrayList<>(List.of(passages.get(first))))
-                        .add(passages.get(index));
+                byFirst.computeIfAbsent(groups.first(index), first -> new ArrayList<>(List.of(paragraphs.get(first))))
+                        .add(paragraphs.get(index));
             }
         }
         if (byFirst.isEmpty()) {
-            return passages;
+            return paragraphs;
         }
-        List<Passage> joined = new ArrayList<>();
-        for (int index = 0; index < passages.size(); index++) {
-            Passage passage = passages.get(index);
-            List<Passage> parts = byFirst.get(index);
+        List<VisibleParagraph> joined = new ArrayList<>();
+        for (int index = 0; index < paragraphs.size(); index++) {
+            VisibleParagraph paragraph = paragraphs.get(index);
+            List<VisibleParagraph> parts = byFirst.get(index);
             if (parts != null) {
-                joined.add(Passage.join(parts, groups.isRow(index) ? Passage.Kind.TABLE : passage.kind()));
+                joined.add(VisibleParagraph.join(
+                        parts, groups.isRow(index) ? VisibleParagraph.Kind.TABLE : paragraph.kind()));
             } else if (groups.first(index) == index) {
-                joined.add(passage);
+                joined.add(paragraph);
             }
         }
         return joined;
     }
 
-    private static Passage withDoubleMarks(Passage passage) {
-        return passage.with(Quotations.withDoubleMarks(passage.visible()));
+    private static VisibleParagraph withDoubleMarks(VisibleParagraph paragraph) {
+        return paragraph.with(Quotations.withDoubleMarks(paragraph.visible()));
     }
 
     /** A cut could remove the marker of one line in a longer quotation, or the end of struck-out text. */
-    private static boolean isDivisible(Passage passage, VisibleText visible) {
-        boolean isCuttable = passage.kind() == Passage.Kind.QUOTATION
-                ? passage.lines().size() == 1
-                : !passage.text().startsWith("~~");
-        return isCuttable && passage.kind().isProse() && !visible.isOnlyLinks(passage.start(), passage.end());
+    private static boolean isDivisible(VisibleParagraph paragraph, VisibleText visible) {
+        boolean isCuttable = paragraph.kind() == VisibleParagraph.Kind.QUOTATION
+                ? paragraph.lines().size() == 1
+                : !paragraph.text().startsWith("~~");
+        return isCuttable && paragraph.kind().isProse() && !visible.isOnlyLinks(paragraph.start(), paragraph.end());
     }
 
-    /** Renumbers the lines of the spans, after literal line breaks have added some. */
+    /** Renumbers the lines of the ranges, after literal line breaks have added some. */
     private static UnitLayout inLinesOf(Article source, Article lines, UnitLayout layout) {
-        List<Span> spans = new ArrayList<>(layout.spans().size());
-        for (Span span : layout.spans()) {
-            int unit = span.role() == Span.Role.DEPENDENT
-                    ? lineEndingAt(source, lines.paragraphs().get(span.unit()).end())
-                    : span.unit();
-            spans.add(new Span(lineEndingAt(source, span.end()), span.start(), span.end(), span.role(), unit));
+        List<SourceRange> ranges = new ArrayList<>(layout.ranges().size());
+        for (SourceRange range : layout.ranges()) {
+            int unit = range.role() == SourceRange.Role.DEPENDENT
+                    ? lineEndingAt(source, lines.paragraphs().get(range.unit()).end())
+                    : range.unit();
+            ranges.add(
+                    new SourceRange(lineEndingAt(source, range.end()), range.start(), range.end(), range.role(), unit));
         }
-        return new UnitLayout(layout.layout(), spans, layout.pieces(), layout.tied(), layout.cards());
+        return new UnitLayout(layout.layout(), ranges, layout.segments(), layout.tied(), layout.cards());
     }
 
     private static int lineEndingAt(Article article, int end) {

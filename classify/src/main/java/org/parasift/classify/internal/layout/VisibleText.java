@@ -113,7 +113,7 @@ final class VisibleText {
                 && !isPointer(line);
     }
 
-    /** Returns whether one link spans these lines, and holds a picture and at least two blocks of text. */
+    /** Returns whether one link covers these lines, and holds a picture and at least two blocks of text. */
     boolean isCard(List<Paragraph> lines) {
         if (lines.size() < 3) {
             return false;

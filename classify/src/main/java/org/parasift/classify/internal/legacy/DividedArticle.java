@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.parasift.classify.internal.segmenter.LiteralBreaks;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -15,7 +15,7 @@ import org.parasift.text.Paragraph;
  * @param source the article as it was given
  * @param pieces in text order; lines that are not divided may be left out
  */
-record DividedArticle(Article source, List<Piece> pieces) {
+record DividedArticle(Article source, List<Segment> pieces) {
     private static final int CONTEXT_LINES = 1;
 
     public DividedArticle {
@@ -24,12 +24,12 @@ record DividedArticle(Article source, List<Piece> pieces) {
 
     /** Divides the selected lines of an article where a line break is spelled out. */
     public static DividedArticle atLiteralBreaks(Article article, IntPredicate selected) {
-        return new DividedArticle(article, LiteralBreaks.pieces(article, selected));
+        return new DividedArticle(article, LiteralBreaks.segments(article, selected));
     }
 
     /** Returns whether any line has several pieces. */
     public boolean isDivided() {
-        return pieces.stream().anyMatch(piece -> piece.kind() != Piece.Kind.LINE);
+        return pieces.stream().anyMatch(piece -> piece.kind() != Segment.Kind.LINE);
     }
 
     /**
@@ -39,10 +39,10 @@ record DividedArticle(Article source, List<Piece> pieces) {
     DividedArticle withLittleContext() {
         BitSet wanted = new BitSet();
         wanted.set(0);
-        for (Piece piece : pieces) {
-            if (piece.kind() == Piece.Kind.ATTACHED) {
+        for (Segment piece : pieces) {
+            if (piece.kind() == Segment.Kind.ATTACHED) {
                 wanted.set(Math.max(0, piece.line() - CONTEXT_LINES), piece.line() + CONTEXT_LINES + 1);
-            } else if (piece.kind() != Piece.Kind.LINE) {
+            } else if (piece.kind() != Segment.Kind.LINE) {
                 return this;
             }
         }
@@ -57,7 +57,7 @@ record DividedArticle(Article source, List<Piece> pieces) {
         List<Paragraph> lines = new ArrayList<>(pieces.size());
         int block = 0;
         for (int i = 0; i < pieces.size(); i++) {
-            Piece piece = pieces.get(i);
+            Segment piece = pieces.get(i);
             if (i > 0) {
                 boolean blank = isBlankLineBetween(pieces.get(i - 1), piece);
                 text.append(blank ? "\n\n" : "\n");
@@ -69,7 +69,7 @@ record DividedArticle(Article source, List<Piece> pieces) {
         return new Article(source.id(), text.toString(), lines);
     }
 
-    private boolean isBlankLineBetween(Piece first, Piece second) {
+    private boolean isBlankLineBetween(Segment first, Segment second) {
         if (first.line() == second.line()) {
             return LiteralBreaks.isBlankLine(source.text(), first.end(), second.start());
         }

@@ -6,7 +6,7 @@ import java.util.function.IntFunction;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.segmenter.Gap;
 import org.parasift.classify.internal.segmenter.GapModel;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.segmenter.Words;
@@ -65,9 +65,9 @@ final class LineDivider {
 
     /** Divides the lines of an article, given the scope for the line with each index. */
     public DividedArticle divide(Article article, IntFunction<Scope> scopes) {
-        List<Piece> pieces = new ArrayList<>(article.paragraphs().size());
+        List<Segment> pieces = new ArrayList<>(article.paragraphs().size());
         for (Paragraph line : article.paragraphs()) {
-            pieces.addAll(divide(article.text(), Piece.of(line), scopes.apply(line.index())));
+            pieces.addAll(divide(article.text(), Segment.of(line), scopes.apply(line.index())));
         }
         words.release();
         return pieces.size() == article.paragraphs().size()
@@ -75,7 +75,7 @@ final class LineDivider {
                 : new DividedArticle(article, pieces).withLittleContext();
     }
 
-    private List<Piece> divide(String text, Piece whole, Scope scope) {
+    private List<Segment> divide(String text, Segment whole, Scope scope) {
         boolean isFlattened = whole.length() >= FLATTENED_PASSAGE
                 || (whole.length() >= FLATTENED_ARTICLE && 2L * whole.length() >= text.length());
         boolean mayHaveAttached = scope == Scope.ATTACHED && whole.length() > SHORTEST_STORY;
@@ -90,21 +90,21 @@ final class LineDivider {
         if (isFlattened) {
             return isOtherLanguage(text, whole)
                     ? atSentenceEnds(text, whole)
-                    : atPredictedBreaks(text, whole, Piece.Kind.FLATTENED);
+                    : atPredictedBreaks(text, whole, Segment.Kind.FLATTENED);
         }
         return hasAttachedBoilerplate(text, whole)
-                ? atPredictedBreaks(text, whole, Piece.Kind.ATTACHED)
+                ? atPredictedBreaks(text, whole, Segment.Kind.ATTACHED)
                 : List.of(whole);
     }
 
-    private boolean isOtherLanguage(String text, Piece whole) {
+    private boolean isOtherLanguage(String text, Segment whole) {
         char[] chars = new char[whole.length()];
         text.getChars(whole.start(), whole.end(), chars, 0);
         return english.measure(chars, 0, chars.length).isOther();
     }
 
     /** Looks for boilerplate after a sentence, or in the first few words. Scoring only these gaps saves time. */
-    private boolean hasAttachedBoilerplate(String text, Piece line) {
+    private boolean hasAttachedBoilerplate(String text, Segment line) {
         for (int word = 1; word < words.size(); word++) {
             int start = words.start(word);
             boolean mayEndHead = word <= LONGEST_HEAD && line.end() - start >= SHORTEST_STORY;
@@ -128,8 +128,8 @@ final class LineDivider {
                         : margins.unpunctuated());
     }
 
-    private List<Piece> atPredictedBreaks(String text, Piece whole, Piece.Kind kind) {
-        List<Piece> pieces = new ArrayList<>();
+    private List<Segment> atPredictedBreaks(String text, Segment whole, Segment.Kind kind) {
+        List<Segment> pieces = new ArrayList<>();
         int start = whole.start();
         Gap before = Gap.LINE_END;
         Gap inside = Gap.NONE;
@@ -142,17 +142,17 @@ final class LineDivider {
                 inside = inside.max(gap);
                 continue;
             }
-            pieces.add(new Piece(whole.line(), start, words.end(word - 1), kind, before, inside, gap));
+            pieces.add(new Segment(whole.line(), start, words.end(word - 1), kind, before, inside, gap));
             start = words.start(word);
             before = gap;
             inside = Gap.NONE;
         }
-        pieces.add(new Piece(whole.line(), start, whole.end(), kind, before, inside, Gap.LINE_END));
+        pieces.add(new Segment(whole.line(), start, whole.end(), kind, before, inside, Gap.LINE_END));
         return pieces.size() > 1 ? pieces : List.of(whole);
     }
 
-    private List<Piece> atSentenceEnds(String text, Piece whole) {
-        List<Piece> pieces = new ArrayList<>();
+    private List<Segment> atSentenceEnds(String text, Segment whole) {
+        List<Segment> pieces = new ArrayList<>();
         int start = whole.start();
         for (int word = 1; word < words.size(); word++) {
             int end = words.end(word - 1);
@@ -161,11 +161,11 @@ final class LineDivider {
                     && words.mayStartParagraph(word)
                     && !words.isLowerCase(word)
                     && !isAbbreviation) {
-                pieces.add(Piece.unscored(whole.line(), start, end, Piece.Kind.SENTENCE));
+                pieces.add(Segment.unscored(whole.line(), start, end, Segment.Kind.SENTENCE));
                 start = words.start(word);
             }
         }
-        pieces.add(Piece.unscored(whole.line(), start, whole.end(), Piece.Kind.SENTENCE));
+        pieces.add(Segment.unscored(whole.line(), start, whole.end(), Segment.Kind.SENTENCE));
         return pieces.size() > 1 ? pieces : List.of(whole);
     }
 }

@@ -9,7 +9,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.unit.ArticleTopic;
@@ -40,7 +40,7 @@ final class PieceDecisions {
      * @return the pieces that may continue the sentence of the previous one, and must be kept or dropped with it
      */
     public BitSet decide(Article source, PieceGroups groups, UnitTable restored, UnitTable lines) {
-        List<Piece> pieces = groups.pieces();
+        List<Segment> pieces = groups.pieces();
         double[] spam = new double[pieces.size()];
         for (int i = 0; i < spam.length; i++) {
             spam[i] = restored.ofLine(groups.restoredLine(i)).prediction.spamProbability();
@@ -49,17 +49,17 @@ final class PieceDecisions {
                 source, pieces, spam, line -> lines.ofLine(line).prediction.ownSpamProbability());
         Segmenter.Thresholds thresholds = segmenter.thresholds();
         for (int i = 0; i < spam.length; i++) {
-            Piece.Kind kind = pieces.get(i).kind();
+            Segment.Kind kind = pieces.get(i).kind();
             Unit row = restored.ofLine(groups.restoredLine(i));
-            if (kind == Piece.Kind.LINE || row.basis == Basis.TEMPLATE || row.basis.isUnreadable()) {
+            if (kind == Segment.Kind.LINE || row.basis == Basis.TEMPLATE || row.basis.isUnreadable()) {
                 continue;
             }
-            if (kind == Piece.Kind.SENTENCE || restored.isOtherLanguage()) {
+            if (kind == Segment.Kind.SENTENCE || restored.isOtherLanguage()) {
                 row.decision = decision(row, thresholds.otherLanguage());
             } else {
                 rescore(row, segmenter.segmentTrees().score(features.row(i)));
                 row.decision =
-                        decision(row, kind == Piece.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
+                        decision(row, kind == Segment.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
             }
         }
         IntFunction<Unit> rows = piece -> restored.ofLine(groups.restoredLine(piece));
@@ -73,8 +73,8 @@ final class PieceDecisions {
     }
 
     /** Returns whether the gap between two pieces may lie inside a sentence. */
-    private boolean isDoubtfulGap(String text, Piece first, Piece second) {
-        boolean isLikelyBreak = first.kind() != Piece.Kind.SENTENCE
+    private boolean isDoubtfulGap(String text, Segment first, Segment second) {
+        boolean isLikelyBreak = first.kind() != Segment.Kind.SENTENCE
                 && first.after().lineBreak() >= segmenter.margins().removal();
         return first.line() == second.line()
                 && !isLikelyBreak

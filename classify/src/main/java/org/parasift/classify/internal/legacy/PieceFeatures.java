@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import org.parasift.classify.internal.legacy.pieces.PieceColumns;
 import org.parasift.classify.internal.segmenter.Gap;
-import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.Row;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.features.text.Chars;
 import org.parasift.text.Article;
@@ -31,7 +31,7 @@ public final class PieceFeatures {
     private static final double ABSENT = 20;
 
     private final Article article;
-    private final List<Piece> pieces;
+    private final List<Segment> pieces;
     private final double[] spam;
     private final IntToDoubleFunction lineSpam;
     private final long totalLength;
@@ -46,12 +46,12 @@ public final class PieceFeatures {
      * @param spam the spam probability of each piece
      * @param lineSpam gives the spam probability of a line before it was divided
      */
-    public PieceFeatures(Article article, List<Piece> pieces, double[] spam, IntToDoubleFunction lineSpam) {
+    public PieceFeatures(Article article, List<Segment> pieces, double[] spam, IntToDoubleFunction lineSpam) {
         this.article = article;
         this.pieces = pieces;
         this.spam = spam.clone();
         this.lineSpam = lineSpam;
-        totalLength = pieces.stream().mapToLong(Piece::length).sum();
+        totalLength = pieces.stream().mapToLong(Segment::length).sum();
         storyBefore = new double[pieces.size() + 1];
         for (int i = 0; i < pieces.size(); i++) {
             storyBefore[i + 1] = storyBefore[i] + (1 - spam[i]) * pieces.get(i).length();
@@ -60,7 +60,7 @@ public final class PieceFeatures {
 
     /** Returns the features of a piece. */
     public float[] row(int index) {
-        Piece piece = pieces.get(index);
+        Segment piece = pieces.get(index);
         Paragraph line = article.paragraphs().get(piece.line());
         Row row = new Row(NAMES.size());
         row.add(score(index)).add(score(index - 1)).add(score(index + 1));
@@ -74,7 +74,7 @@ public final class PieceFeatures {
         row.add(startsLowerCase(index));
         row.add(length(index - 1)).add(isTerminated(index - 1));
         row.add(length(index + 1)).add(isTerminated(index + 1)).add(startsLowerCase(index + 1));
-        row.add(piece.kind() == Piece.Kind.FLATTENED).add(line.length());
+        row.add(piece.kind() == Segment.Kind.FLATTENED).add(line.length());
         row.add(piece.start() - line.start()).add(line.end() - piece.end());
         double story = storyBefore[pieces.size()];
         row.add(1 - story / totalLength);
@@ -82,7 +82,7 @@ public final class PieceFeatures {
         return row.values();
     }
 
-    private void addCharacters(Piece piece, Row row) {
+    private void addCharacters(Segment piece, Row row) {
         int capitals = 0;
         int digits = 0;
         int quotes = 0;

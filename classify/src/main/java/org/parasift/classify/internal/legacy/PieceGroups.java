@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 
 /**
  * The pieces of an article after its {@linkplain DividedArticle#restored restored} lines have been joined where a
@@ -14,7 +14,7 @@ final class PieceGroups {
     private static final int UNSEEN = -1;
     private static final int SEVERAL = -2;
 
-    private final List<Piece> pieces = new ArrayList<>();
+    private final List<Segment> pieces = new ArrayList<>();
     private final List<Integer> firstLines = new ArrayList<>();
     private final IntUnaryOperator paragraphOf;
 
@@ -24,11 +24,11 @@ final class PieceGroups {
     /** Merges the pieces of a line that belong to one paragraph, given the paragraph of each restored line. */
     public PieceGroups(DividedArticle divided, IntUnaryOperator paragraphOf) {
         this.paragraphOf = paragraphOf;
-        List<Piece> all = divided.pieces();
+        List<Segment> all = divided.pieces();
         sourceLines = new int[all.size()];
         Arrays.fill(sourceLines, UNSEEN);
         for (int i = 0; i < all.size(); i++) {
-            Piece piece = all.get(i);
+            Segment piece = all.get(i);
             int paragraph = paragraphOf.applyAsInt(i);
             int seen = sourceLines[paragraph];
             sourceLines[paragraph] = seen == UNSEEN || seen == piece.line() ? piece.line() : SEVERAL;
@@ -42,7 +42,7 @@ final class PieceGroups {
     }
 
     /** Returns the merged pieces, in order. */
-    public List<Piece> pieces() {
+    public List<Segment> pieces() {
         return pieces;
     }
 

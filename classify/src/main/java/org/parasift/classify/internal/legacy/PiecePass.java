@@ -3,14 +3,14 @@ package org.parasift.classify.internal.legacy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.SourceRange;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.legacy.pieces.PieceColumns;
 import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.PieceRow;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
@@ -38,7 +38,7 @@ public final class PiecePass implements Pass {
     @Override
     public void run(UnitTable table) {
         UnitLayout layout = table.layout();
-        if (layout == null || layout.pieces().isEmpty()) {
+        if (layout == null || layout.segments().isEmpty()) {
             return;
         }
         PieceColumns columns = columns(table, layout);
@@ -51,14 +51,14 @@ public final class PiecePass implements Pass {
                 if (isLong) {
                     logOdds = Math.min(logOdds, PieceColumns.logOdds(unit.scores.probability()));
                 }
-                unit.pieceScores = new UnitScores(textScorer);
-                unit.pieceScores.compute(new PieceScorer(outputLayer, unit.scores, logOdds), i);
+                unit.segmentScores = new UnitScores(textScorer);
+                unit.segmentScores.compute(new PieceScorer(outputLayer, unit.scores, logOdds), i);
             }
         }
     }
 
     private static boolean isScoredPiece(Unit unit, UnitLayout layout) {
-        return layout.kind(unit.index) != Piece.Kind.LINE
+        return layout.kind(unit.index) != Segment.Kind.LINE
                 && !unit.scores.scorer().basis(unit.index).isUnreadable();
     }
 
@@ -69,19 +69,19 @@ public final class PiecePass implements Pass {
             texts.add(layout.layout().text(i));
             spam[i] = table.get(i).scores.probability();
         }
-        return new PieceColumns(texts, layout.pieces(), spam, table.isOtherLanguage());
+        return new PieceColumns(texts, layout.segments(), spam, table.isOtherLanguage());
     }
 
     /** Returns the inputs that this pass has given the trees, in order to train them. */
     public static List<PieceRow> rows(UnitTable table) {
         UnitLayout layout = table.layout();
-        if (layout == null || layout.pieces().isEmpty()) {
+        if (layout == null || layout.segments().isEmpty()) {
             return List.of();
         }
         int[] starts = new int[table.size()];
         int[] ends = new int[table.size()];
-        for (Span span : layout.spans()) {
-            if (span.role() == Span.Role.CONTENT) {
+        for (SourceRange span : layout.ranges()) {
+            if (span.role() == SourceRange.Role.CONTENT) {
                 starts[span.unit()] = ends[span.unit()] == 0 ? span.start() : starts[span.unit()];
                 ends[span.unit()] = span.end();
             }

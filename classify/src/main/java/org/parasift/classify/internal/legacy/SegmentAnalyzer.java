@@ -14,7 +14,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.legacy.LineDivider.Scope;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.unit.ScoredSegment;
@@ -115,8 +115,8 @@ public final class SegmentAnalyzer implements SegmentFinder {
         int shift = 0;
         int previous = -1;
         for (ScoredSegment restored : restoredAnalyzer().segments(table)) {
-            Paragraph span = restored.span();
-            Piece piece = literal.pieces().get(span.index());
+            Paragraph span = restored.range();
+            Segment piece = literal.pieces().get(span.index());
             shift = span.index() == previous ? shift : piece.start() - span.start();
             previous = span.index();
             Unit row = groups.spansLines(span.index()) ? lines.ofLine(piece.line()) : restored.unit();
@@ -130,28 +130,28 @@ public final class SegmentAnalyzer implements SegmentFinder {
         UnitTable table = analyzeRestored(divided, lines);
         PieceGroups groups = new PieceGroups(divided, line -> table.ofLine(line).index);
         BitSet continuations = decisions.decide(divided.source(), groups, table, lines);
-        List<Piece> pieces = groups.pieces();
+        List<Segment> pieces = groups.pieces();
         List<ScoredSegment> segments = new ArrayList<>();
         boolean followsStory = false;
         for (int first = 0, end; first < pieces.size(); first = end) {
             end = continuations.nextClearBit(first + 1);
-            Piece piece = pieces.get(first);
+            Segment piece = pieces.get(first);
             Paragraph line = divided.source().paragraphs().get(piece.line());
             Unit lineRow = lines.ofLine(line.index());
             Unit row = IntStream.range(first, end)
                     .map(groups::restoredLine)
-                    .mapToObj(restored -> piece.kind() == Piece.Kind.LINE || groups.spansLines(restored)
+                    .mapToObj(restored -> piece.kind() == Segment.Kind.LINE || groups.spansLines(restored)
                             ? lineRow
                             : table.ofLine(restored))
                     .min(MOST_LIKE_STORY)
                     .orElseThrow();
             // The story sentences of an ordinary paragraph stay together, with the paragraph's prediction.
-            boolean isStory = piece.kind() == Piece.Kind.ATTACHED
+            boolean isStory = piece.kind() == Segment.Kind.ATTACHED
                     && row.decision != Decision.DROP
                     && row.prediction.spamProbability() < SUSPECTED;
             int start = piece.start();
             if (isStory && followsStory && start > line.start()) {
-                start = segments.remove(segments.size() - 1).span().start();
+                start = segments.remove(segments.size() - 1).range().start();
             }
             followsStory = isStory;
             segments.add(ScoredSegment.of(line, start, pieces.get(end - 1).end(), isStory ? lineRow : row));
@@ -165,7 +165,7 @@ public final class SegmentAnalyzer implements SegmentFinder {
         int first = 0;
         for (Paragraph line : article.paragraphs()) {
             int end = first;
-            while (end < segments.size() && segments.get(end).span().index() == line.index()) {
+            while (end < segments.size() && segments.get(end).range().index() == line.index()) {
                 end++;
             }
             List<ScoredSegment> own = segments.subList(first, end);

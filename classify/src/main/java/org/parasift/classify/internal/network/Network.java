@@ -19,8 +19,8 @@ public record Network(SubwordVectors vectors, QuantizedRows embeddings, Layers l
      * Additions to the log-odds of spam.
      *
      * @param otherLanguage for a unit of a text that is not English
-     * @param flattened for a piece of a line that holds several paragraphs
-     * @param attached for a piece of an ordinary line
+     * @param flattened for a segment of a line that holds several paragraphs
+     * @param attached for a segment of an ordinary line
      */
     public record Offsets(float otherLanguage, float flattened, float attached) {
         public static final Offsets NONE = new Offsets(0, 0, 0);

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.network;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.parasift.classify.internal.layout.UnitLayout;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
 import org.parasift.features.Page;
@@ -55,8 +55,8 @@ public final class NetworkInputs {
         for (int i = window.start(); i < window.end(); i++) {
             EncodedUnit unit = add.apply(i);
             describeSyntax(units.layout(), i, unit);
-            if (units.kind(i) != Piece.Kind.LINE) {
-                describePiece(units, i, unit);
+            if (units.kind(i) != Segment.Kind.LINE) {
+                describeSegment(units, i, unit);
             }
         }
         encoder.finish(prose);
@@ -78,14 +78,14 @@ public final class NetworkInputs {
         unit.set(Input.LAYOUT_TABLE, layout.isTable(index));
     }
 
-    private static void describePiece(UnitLayout units, int index, EncodedUnit unit) {
-        List<Piece> pieces = units.pieces();
-        Piece piece = pieces.get(index);
-        unit.set(piece.kind() == Piece.Kind.ATTACHED ? Input.LAYOUT_ATTACHED : Input.LAYOUT_FLATTENED, true);
-        unit.set(Input.LAYOUT_CONTINUES_LINE, piece.start() > 0);
+    private static void describeSegment(UnitLayout units, int index, EncodedUnit unit) {
+        List<Segment> segments = units.segments();
+        Segment segment = segments.get(index);
+        unit.set(segment.kind() == Segment.Kind.ATTACHED ? Input.LAYOUT_ATTACHED : Input.LAYOUT_FLATTENED, true);
+        unit.set(Input.LAYOUT_CONTINUES_LINE, segment.start() > 0);
         unit.set(
                 Input.LAYOUT_LINE_CONTINUES,
-                index + 1 < pieces.size() && pieces.get(index + 1).line() == piece.line());
+                index + 1 < segments.size() && segments.get(index + 1).line() == segment.line());
         unit.set(Input.LAYOUT_CONTINUES_SENTENCE, units.tied().get(index));
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.parasift.classify.Basis;
-import org.parasift.classify.internal.layout.Span;
-import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.SourceRange;
+import org.parasift.classify.internal.layout.SourceRange.Role;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.RuleScorer;
@@ -18,7 +18,7 @@ import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
 
 /**
- * Derives the result of each span and line from the decided units. Units that may be one sentence share the result of
+ * Derives the result of each range and line from the decided units. Units that may be one sentence share the result of
  * the one that is most like story text, and so does a line. A line is therefore dropped only if all its units are.
  */
 public final class LineResultPass implements Pass {
@@ -54,37 +54,37 @@ public final class LineResultPass implements Pass {
         Unit[] ofUnit = settleSentences(table, layout);
         settleCards(table, layout, ofUnit);
         Map<Role, Unit> ofRole = new EnumMap<>(Role.class);
-        Unit[] ofSpan = new Unit[layout.spans().size()];
+        Unit[] ofRange = new Unit[layout.ranges().size()];
         Unit[] ofLine = new Unit[table.lines()];
-        for (int i = 0; i < ofSpan.length; i++) {
-            Span span = layout.spans().get(i);
-            if (span.role() != Role.DEPENDENT) {
-                ofSpan[i] = span.role().isFixed()
+        for (int i = 0; i < ofRange.length; i++) {
+            SourceRange range = layout.ranges().get(i);
+            if (range.role() != Role.DEPENDENT) {
+                ofRange[i] = range.role().isFixed()
                         ? ofRole.computeIfAbsent(
-                                span.role(), role -> byRule(Objects.requireNonNull(rules.get(role)), table))
-                        : resultOf(span, ofUnit, table.separatedSpans());
-                addToLine(ofLine, span.line(), ofSpan[i]);
+                                range.role(), role -> byRule(Objects.requireNonNull(rules.get(role)), table))
+                        : resultOf(range, ofUnit, table.separatedRanges());
+                addToLine(ofLine, range.line(), ofRange[i]);
             }
         }
-        settleDependents(layout.spans(), ofSpan, ofLine);
-        table.setResults(List.of(ofSpan), List.of(ofLine));
+        settleDependents(layout.ranges(), ofRange, ofLine);
+        table.setResults(List.of(ofRange), List.of(ofLine));
     }
 
-    private static Unit resultOf(Span span, Unit[] ofUnit, Map<Span, Unit> separated) {
-        return separated.isEmpty() ? ofUnit[span.unit()] : separated.getOrDefault(span, ofUnit[span.unit()]);
+    private static Unit resultOf(SourceRange range, Unit[] ofUnit, Map<SourceRange, Unit> separated) {
+        return separated.isEmpty() ? ofUnit[range.unit()] : separated.getOrDefault(range, ofUnit[range.unit()]);
     }
 
     /** Repeats until nothing changes, because chains occur: a definition, the item that links to it, its introduction. */
     @SuppressWarnings("ReferenceEquality") // lines with one result share their unit
-    private static void settleDependents(List<Span> spans, Unit[] ofSpan, Unit[] ofLine) {
+    private static void settleDependents(List<SourceRange> ranges, Unit[] ofRange, Unit[] ofLine) {
         boolean hasChanged = true;
         for (int round = 0; hasChanged && round < LONGEST_CHAIN; round++) {
             hasChanged = false;
-            for (int i = 0; i < ofSpan.length; i++) {
-                Span span = spans.get(i);
-                if (span.role() == Role.DEPENDENT && ofLine[span.unit()] != ofSpan[i]) {
-                    ofSpan[i] = ofLine[span.unit()];
-                    addToLine(ofLine, span.line(), ofSpan[i]);
+            for (int i = 0; i < ofRange.length; i++) {
+                SourceRange range = ranges.get(i);
+                if (range.role() == Role.DEPENDENT && ofLine[range.unit()] != ofRange[i]) {
+                    ofRange[i] = ofLine[range.unit()];
+                    addToLine(ofLine, range.line(), ofRange[i]);
                     hasChanged = true;
                 }
             }

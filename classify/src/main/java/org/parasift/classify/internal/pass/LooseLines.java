@@ -3,7 +3,7 @@ package org.parasift.classify.internal.pass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.SourceRange;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.features.text.Chars;
 
@@ -12,7 +12,7 @@ final class LooseLines {
     private LooseLines() {}
 
     /** Returns the loose lines among those that match a test. At least one line of the paragraph does not match. */
-    static List<Span> of(String text, List<Span> lines, Predicate<Span> matches) {
+    static List<SourceRange> of(String text, List<SourceRange> lines, Predicate<SourceRange> matches) {
         int headEnd = 0;
         for (int next = 1; next < lines.size() && matches.test(lines.get(next - 1)); next++) {
             headEnd = startsSentence(text, lines.get(next)) ? next : headEnd;
@@ -26,12 +26,12 @@ final class LooseLines {
                     SentenceBoundaries.endsSentence(text, lines.get(line - 1).end());
             tailStart = endsOpen || followsSentence ? line : tailStart;
         }
-        List<Span> loose = new ArrayList<>(lines.subList(0, headEnd));
+        List<SourceRange> loose = new ArrayList<>(lines.subList(0, headEnd));
         loose.addAll(lines.subList(tailStart, lines.size()));
         return loose;
     }
 
-    private static boolean startsSentence(String text, Span line) {
+    private static boolean startsSentence(String text, SourceRange line) {
         char first = text.charAt(line.start());
         return Chars.isUpper(first) || first == '“';
     }

@@ -12,8 +12,8 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.layout.Span;
-import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.SourceRange;
+import org.parasift.classify.internal.layout.SourceRange.Role;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TemplateScorer;
@@ -55,7 +55,7 @@ public final class TemplatePass implements Pass {
 
     @Override
     public void run(UnitTable table) {
-        table.setSeparatedSpans(Map.of());
+        table.setSeparatedRanges(Map.of());
         Article article = table.source();
         long site = table.settings().site();
         long literalSite = table.settings().literalSite();
@@ -66,94 +66,95 @@ public final class TemplatePass implements Pass {
         }
         keys.open(table.settings().title());
         Source source = new Source(article, new VisibleWords(article), keys.key(Match.WORDS), site, literalSite);
-        List<Span> spans = contentSpans(table, article);
-        Map<Span, Unit> separated = new HashMap<>();
-        for (int first = 0, end; first < spans.size(); first = end) {
-            Unit unit = table.get(spans.get(first).unit());
+        List<SourceRange> ranges = contentRanges(table, article);
+        Map<SourceRange, Unit> separated = new HashMap<>();
+        for (int first = 0, end; first < ranges.size(); first = end) {
+            Unit unit = table.get(ranges.get(first).unit());
             end = first + 1;
-            while (end < spans.size() && spans.get(end).unit() == unit.index) {
+            while (end < ranges.size() && ranges.get(end).unit() == unit.index) {
                 end++;
             }
-            Template template = find(unit, source, spans.subList(first, end));
+            Template template = find(unit, source, ranges.subList(first, end));
             if (template != null) {
                 apply(template, unit);
             } else if (end - first > 1 && table.layout() != null && !unit.isTable) {
-                dropLooseLines(unit, source, spans.subList(first, end), separated);
+                dropLooseLines(unit, source, ranges.subList(first, end), separated);
             }
         }
-        table.setSeparatedSpans(separated);
-        applyToDividedLines(table, source, spans);
+        table.setSeparatedRanges(separated);
+        applyToDividedLines(table, source, ranges);
         keys.open(""); // releases the text
     }
 
-    private static List<Span> contentSpans(UnitTable table, Article article) {
+    private static List<SourceRange> contentRanges(UnitTable table, Article article) {
         UnitLayout layout = table.layout();
         if (layout != null) {
-            return layout.spans().stream()
-                    .filter(span -> span.role() == Role.CONTENT)
+            return layout.ranges().stream()
+                    .filter(range -> range.role() == Role.CONTENT)
                     .toList();
         }
         return article.paragraphs().stream()
-                .map(line -> span(line, table.ofLine(line.index())))
+                .map(line -> range(line, table.ofLine(line.index())))
                 .toList();
     }
 
-    private static Span span(Paragraph line, Unit unit) {
-        return new Span(line.index(), line.start(), line.end(), Role.CONTENT, unit.index);
+    private static SourceRange range(Paragraph line, Unit unit) {
+        return new SourceRange(line.index(), line.start(), line.end(), Role.CONTENT, unit.index);
     }
 
     /** Drops matching lines at the edges of a unit. Labels lack punctuation, so they are often joined with a paragraph. */
-    private void dropLooseLines(Unit unit, Source source, List<Span> spans, Map<Span, Unit> separated) {
-        Predicate<Span> matches = span -> isPlainLine(source, span) && find(unit, source, List.of(span)) != null;
-        for (Span span : LooseLines.of(source.article.text(), spans, matches)) {
+    private void dropLooseLines(Unit unit, Source source, List<SourceRange> ranges, Map<SourceRange, Unit> separated) {
+        Predicate<SourceRange> matches =
+                range -> isPlainLine(source, range) && find(unit, source, List.of(range)) != null;
+        for (SourceRange range : LooseLines.of(source.article.text(), ranges, matches)) {
             Unit own = Unit.outsideTable(textScorer);
             own.adopt(unit);
-            apply(Objects.requireNonNull(find(unit, source, List.of(span))), own);
-            separated.put(span, own);
+            apply(Objects.requireNonNull(find(unit, source, List.of(range))), own);
+            separated.put(range, own);
         }
     }
 
     /** Tests for a whole line without Markdown syntax, whose removal cannot leave half a link. */
-    private static boolean isPlainLine(Source source, Span span) {
-        Paragraph line = source.article.paragraphs().get(span.line());
-        return span.start() == line.start()
-                && span.end() == line.end()
-                && source.visible.of(span.start(), span.end()).length() == line.length();
+    private static boolean isPlainLine(Source source, SourceRange range) {
+        Paragraph line = source.article.paragraphs().get(range.line());
+        return range.start() == line.start()
+                && range.end() == line.end()
+                && source.visible.of(range.start(), range.end()).length() == line.length();
     }
 
-    /** Applies the template for a whole line to all its pieces, unless one of them continues on another line. */
-    private void applyToDividedLines(UnitTable table, Source source, List<Span> spans) {
-        for (int first = 0, end; first < spans.size(); first = end) {
-            Paragraph line = source.article.paragraphs().get(spans.get(first).line());
-            Unit best = table.get(spans.get(first).unit());
-            for (end = first + 1; end < spans.size() && spans.get(end).line() == line.index(); end++) {
-                best = Unit.moreLikeStory(best, table.get(spans.get(end).unit()));
+    /** Applies the template for a whole line to all its segments, unless one of them continues on another line. */
+    private void applyToDividedLines(UnitTable table, Source source, List<SourceRange> ranges) {
+        for (int first = 0, end; first < ranges.size(); first = end) {
+            Paragraph line = source.article.paragraphs().get(ranges.get(first).line());
+            Unit best = table.get(ranges.get(first).unit());
+            for (end = first + 1; end < ranges.size() && ranges.get(end).line() == line.index(); end++) {
+                best = Unit.moreLikeStory(best, table.get(ranges.get(end).unit()));
             }
-            if (end - first == 1 || continuesUnit(spans, first) || continuesUnit(spans, end)) {
+            if (end - first == 1 || continuesUnit(ranges, first) || continuesUnit(ranges, end)) {
                 continue;
             }
-            Template template = find(best, source, List.of(span(line, best)));
+            Template template = find(best, source, List.of(range(line, best)));
             for (int i = first; template != null && i < end; i++) {
-                apply(template, table.get(spans.get(i).unit()));
+                apply(template, table.get(ranges.get(i).unit()));
             }
         }
     }
 
-    private static boolean continuesUnit(List<Span> spans, int span) {
-        return span > 0
-                && span < spans.size()
-                && spans.get(span).unit() == spans.get(span - 1).unit();
+    private static boolean continuesUnit(List<SourceRange> ranges, int range) {
+        return range > 0
+                && range < ranges.size()
+                && ranges.get(range).unit() == ranges.get(range - 1).unit();
     }
 
-    /** Returns a template that keeps any of the spans, or else the first of those that drop all of them, or null. */
-    private @Nullable Template find(Unit unit, Source source, List<Span> spans) {
+    /** Returns a template that keeps any of the ranges, or else the first of those that drop all of them, or null. */
+    private @Nullable Template find(Unit unit, Source source, List<SourceRange> ranges) {
         if (unit.decision == Decision.DROP && (unit.basis == Basis.SUBJECT || unit.basis == Basis.ERROR_PAGE)) {
             return null;
         }
         Template dropping = null;
         boolean allDropped = true;
-        for (Span span : spans) {
-            List<TemplateKeys> forms = open(source, span);
+        for (SourceRange range : ranges) {
+            List<TemplateKeys> forms = open(source, range);
             Template template = index.find(source.site, source.literalSite, forms, score(unit));
             if (template != null && template.action() == Action.KEEP) {
                 return template;
@@ -165,11 +166,11 @@ public final class TemplatePass implements Pass {
         return allDropped ? dropping : null;
     }
 
-    /** Opens the forms of a span, the visible text last. Templates of version 0.4.0 hold Markdown source. */
-    private List<TemplateKeys> open(Source source, Span span) {
-        keys.open(source.article.text(), span.start(), span.end());
-        String visible = source.visible.of(span.start(), span.end());
-        if (visible.length() == span.end() - span.start()) {
+    /** Opens the forms of a range, the visible text last. Templates of version 0.4.0 hold Markdown source. */
+    private List<TemplateKeys> open(Source source, SourceRange range) {
+        keys.open(source.article.text(), range.start(), range.end());
+        String visible = source.visible.of(range.start(), range.end());
+        if (visible.length() == range.end() - range.start()) {
             return List.of(keys);
         }
         visibleKeys.open(visible);

@@ -9,7 +9,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.topic.TopicScorer;
 import org.parasift.classify.internal.unit.ArticleTopic;
@@ -158,8 +158,9 @@ public final class TopicPass implements Pass {
     }
 
     private static boolean hasMergedParagraph(UnitTable table) {
-        return Objects.requireNonNull(table.layout()).pieces().stream()
-                .anyMatch(piece -> piece.kind() == Piece.Kind.FLATTENED || piece.kind() == Piece.Kind.SENTENCE);
+        return Objects.requireNonNull(table.layout()).segments().stream()
+                .anyMatch(
+                        segment -> segment.kind() == Segment.Kind.FLATTENED || segment.kind() == Segment.Kind.SENTENCE);
     }
 
     private String language(UnitTable table, String title) {

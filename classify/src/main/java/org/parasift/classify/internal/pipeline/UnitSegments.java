@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.parasift.classify.Decision;
-import org.parasift.classify.internal.layout.Span;
-import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.SourceRange;
+import org.parasift.classify.internal.layout.SourceRange.Role;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.layout.UnitReader;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.SegmentFinder;
 import org.parasift.classify.internal.unit.Unit;
@@ -16,20 +16,20 @@ import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
-/** Reads the segments from the spans of a table. A line that is dropped is one segment. */
+/** Reads the segments from the ranges of a table. A line that is dropped is one segment. */
 public record UnitSegments(UnitReader reader) implements SegmentFinder {
-    /** An ordinary paragraph is reported in pieces only if one of them has this spam probability. */
+    /** An ordinary paragraph is reported in segments only if one of them has this spam probability. */
     private static final double SUSPECTED = 0.5;
 
     @Override
     public List<ScoredSegment> segments(Article article, UnitTable table) {
         UnitLayout layout = Objects.requireNonNull(table.layout());
-        List<Span> spans = layout.spans();
-        List<ScoredSegment> segments = new ArrayList<>(spans.size());
+        List<SourceRange> ranges = layout.ranges();
+        List<ScoredSegment> segments = new ArrayList<>(ranges.size());
         int first = 0;
         for (Paragraph line : article.paragraphs()) {
             int end = first + 1;
-            while (end < spans.size() && spans.get(end).line() == line.index()) {
+            while (end < ranges.size() && ranges.get(end).line() == line.index()) {
                 end++;
             }
             Unit result = table.ofLine(line.index());
@@ -45,24 +45,24 @@ public record UnitSegments(UnitReader reader) implements SegmentFinder {
         return segments;
     }
 
-    /** Merges the spans of a line that have one result, that overlap, or that are the story of an ordinary paragraph. */
-    @SuppressWarnings("ReferenceEquality") // spans with one result share their unit
+    /** Merges the ranges of a line that have one result, that overlap, or that are the story of an ordinary paragraph. */
+    @SuppressWarnings("ReferenceEquality") // ranges with one result share their unit
     private static List<ScoredSegment> parts(Paragraph line, int first, int end, UnitTable table) {
         UnitLayout layout = Objects.requireNonNull(table.layout());
         List<ScoredSegment> parts = new ArrayList<>();
         for (int i = first; i < end; i++) {
-            Span span = layout.spans().get(i);
-            ScoredSegment part = ScoredSegment.of(line, span.start(), span.end(), table.ofSpan(i));
+            SourceRange range = layout.ranges().get(i);
+            ScoredSegment part = ScoredSegment.of(line, range.start(), range.end(), table.ofRange(i));
             ScoredSegment last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
             if (last != null
-                    && (span.start() < last.span().end()
-                            || (part.unit() == last.unit() && span.role() == Role.CONTENT)
-                            || (isAttached(span, layout) && isStory(last.unit()) && isStory(part.unit())))) {
+                    && (range.start() < last.range().end()
+                            || (part.unit() == last.unit() && range.role() == Role.CONTENT)
+                            || (isAttached(range, layout) && isStory(last.unit()) && isStory(part.unit())))) {
                 parts.remove(parts.size() - 1);
                 part = ScoredSegment.of(
                         line,
-                        Math.min(last.span().start(), span.start()),
-                        Math.max(last.span().end(), span.end()),
+                        Math.min(last.range().start(), range.start()),
+                        Math.max(last.range().end(), range.end()),
                         Unit.moreLikeStory(last.unit(), part.unit()));
             }
             parts.add(part);
@@ -70,11 +70,11 @@ public record UnitSegments(UnitReader reader) implements SegmentFinder {
         return parts;
     }
 
-    /** Tests for a piece of an ordinary paragraph, other than its first. */
-    private static boolean isAttached(Span span, UnitLayout layout) {
-        return span.role() == Role.CONTENT
-                && layout.kind(span.unit()) == Piece.Kind.ATTACHED
-                && layout.pieces().get(span.unit()).start() > 0;
+    /** Tests for a segment of an ordinary paragraph, other than its first. */
+    private static boolean isAttached(SourceRange range, UnitLayout layout) {
+        return range.role() == Role.CONTENT
+                && layout.kind(range.unit()) == Segment.Kind.ATTACHED
+                && layout.segments().get(range.unit()).start() > 0;
     }
 
     private static boolean isStory(Unit unit) {

@@ -8,7 +8,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.text.Layout;
 
 /** Scores the paragraphs of a {@link PreparedText} with a text model. Scoring allocates nothing. Owned by one thread. */
@@ -101,7 +101,7 @@ public final class TextModelScorer implements UnitScorer {
             return Basis.LANGUAGE_NEUTRAL;
         }
         UnitLayout units = text.units();
-        if (units != null && units.kind(unit) != Piece.Kind.LINE) {
+        if (units != null && units.kind(unit) != Segment.Kind.LINE) {
             return Basis.SEGMENT;
         }
         Layout layout = text.layout();

@@ -21,27 +21,27 @@ public final class LiteralBreaks {
 
     /** Returns an article with real line breaks in place of the markers, and the same offsets; itself if it has none. */
     public static Article replace(Article article) {
-        List<Piece> pieces = pieces(article, line -> true);
-        if (pieces.size() <= article.paragraphs().size()) {
+        List<Segment> segments = segments(article, line -> true);
+        if (segments.size() <= article.paragraphs().size()) {
             return article;
         }
         String text = article.text();
-        List<Paragraph> lines = new ArrayList<>(pieces.size());
+        List<Paragraph> lines = new ArrayList<>(segments.size());
         StringBuilder replaced = new StringBuilder(text.length());
         int block = 0;
-        for (int i = 0; i < pieces.size(); i++) {
-            Piece piece = pieces.get(i);
-            String between = text.substring(replaced.length(), piece.start());
+        for (int i = 0; i < segments.size(); i++) {
+            Segment segment = segments.get(i);
+            String between = text.substring(replaced.length(), segment.start());
             if (i > 0) {
-                int previous = pieces.get(i - 1).line();
-                boolean blank = previous == piece.line()
-                        ? isBlankLine(text, replaced.length(), piece.start())
+                int previous = segments.get(i - 1).line();
+                boolean blank = previous == segment.line()
+                        ? isBlankLine(text, replaced.length(), segment.start())
                         : article.paragraphs().get(previous).block()
-                                != article.paragraphs().get(piece.line()).block();
+                                != article.paragraphs().get(segment.line()).block();
                 block += blank ? 1 : 0;
             }
-            replaced.append(withRealBreaks(between)).append(text, piece.start(), piece.end());
-            lines.add(new Paragraph(i, block, piece.start(), piece.end()));
+            replaced.append(withRealBreaks(between)).append(text, segment.start(), segment.end());
+            lines.add(new Paragraph(i, block, segment.start(), segment.end()));
         }
         replaced.append(withRealBreaks(text.substring(replaced.length())));
         return new Article(article.id(), replaced.toString(), lines);
@@ -52,16 +52,16 @@ public final class LiteralBreaks {
                 .replaceAll(marker -> " ".repeat(marker.group().length() - 1) + "\n");
     }
 
-    /** Returns the pieces of an article whose selected lines are divided at their markers; none if it has no markers. */
-    public static List<Piece> pieces(Article article, IntPredicate selected) {
+    /** Returns the segments of an article whose selected lines are divided at their markers; none if it has no markers. */
+    public static List<Segment> segments(Article article, IntPredicate selected) {
         if (!areUsedIn(article)) {
             return List.of();
         }
-        List<Piece> pieces = new ArrayList<>(article.paragraphs().size());
+        List<Segment> segments = new ArrayList<>(article.paragraphs().size());
         for (Paragraph line : article.paragraphs()) {
-            pieces.addAll(selected.test(line.index()) ? split(article.text(), line) : List.of(Piece.of(line)));
+            segments.addAll(selected.test(line.index()) ? split(article.text(), line) : List.of(Segment.of(line)));
         }
-        return pieces;
+        return segments;
     }
 
     /** Returns whether an article has at least as many clear markers as lines. With fewer, they are part of its content. */
@@ -83,24 +83,24 @@ public final class LiteralBreaks {
     }
 
     /** Returns the non-blank texts between the markers of a line, or the whole line if there is only one such text. */
-    private static List<Piece> split(String text, Paragraph line) {
-        List<Piece> pieces = new ArrayList<>();
+    private static List<Segment> split(String text, Paragraph line) {
+        List<Segment> segments = new ArrayList<>();
         Matcher marker = MARKER.matcher(text).region(line.start(), line.end());
         int from = line.start();
         while (marker.find()) {
-            addTrimmed(text, line, from, marker.start(), pieces);
+            addTrimmed(text, line, from, marker.start(), segments);
             from = marker.end();
         }
-        addTrimmed(text, line, from, line.end(), pieces);
-        return pieces.size() > 1 ? pieces : List.of(Piece.of(line));
+        addTrimmed(text, line, from, line.end(), segments);
+        return segments.size() > 1 ? segments : List.of(Segment.of(line));
     }
 
-    /** Returns whether the text between two pieces stands for a blank line. */
+    /** Returns whether the text between two segments stands for a blank line. */
     public static boolean isBlankLine(String text, int from, int to) {
         return to - from > 2 && MARKER.matcher(text).region(from, to).results().count() > 1;
     }
 
-    private static void addTrimmed(String text, Paragraph line, int from, int to, List<Piece> pieces) {
+    private static void addTrimmed(String text, Paragraph line, int from, int to, List<Segment> segments) {
         int start = from;
         int end = to;
         while (start < end && Chars.isSpace(text.charAt(start))) {
@@ -110,7 +110,7 @@ public final class LiteralBreaks {
             end--;
         }
         if (start < end) {
-            pieces.add(Piece.unscored(line.index(), start, end, Piece.Kind.LITERAL));
+            segments.add(Segment.unscored(line.index(), start, end, Segment.Kind.LITERAL));
         }
     }
 }

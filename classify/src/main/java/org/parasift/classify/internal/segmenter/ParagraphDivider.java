@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.EnglishCheck;
 
-/** Cuts a paragraph into pieces where the gap model predicts that a line break is missing. Owned by one thread. */
+/** Cuts a paragraph into segments where the gap model predicts that a line break is missing. Owned by one thread. */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class ParagraphDivider {
     /** A paragraph may be a whole article if it has this many characters and makes up half of the text. */
     public static final int MERGED_ARTICLE = 300;
 
     /** A paragraph of this length may hold several in any text. */
-    private static final int MERGED_PASSAGE = 1500;
+    private static final int MERGED_PARAGRAPHS = 1500;
 
     /** Attached boilerplate is looked for only beside this many characters of other text. */
     private static final int SHORTEST_STORY = 40;
@@ -24,8 +24,8 @@ public final class ParagraphDivider {
     /** In other languages, a shorter word with a full stop may be an abbreviation or an ordinal number. */
     private static final int SHORTEST_LAST_WORD = 5;
 
-    /** A piece of this length is cut before its last sentence, at a gap that misses the margin by {@link #UNLIKELY_BREAK}. */
-    private static final int LONG_PIECE = 150;
+    /** A segment of this length is cut before its last sentence, at a gap that misses the margin by {@link #UNLIKELY_BREAK}. */
+    private static final int LONG_SEGMENT = 150;
 
     private static final double UNLIKELY_BREAK = 2;
 
@@ -40,7 +40,7 @@ public final class ParagraphDivider {
 
     /** Tests whether the markup of a paragraph allows a cut. */
     public interface Cuts {
-        /** Returns whether one piece may end at an offset, and the next start at another. */
+        /** Returns whether one segment may end at an offset, and the next start at another. */
         boolean allows(int end, int nextStart);
     }
 
@@ -51,15 +51,15 @@ public final class ParagraphDivider {
 
     /** Creates a divider. If it {@code screens}, it scores only the paragraphs that pass a {@link GapScreen}. */
     public ParagraphDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english, boolean screens) {
-        this.screen = screens ? new GapScreen(gaps, margins, LONGEST_HEAD, MERGED_PASSAGE) : null;
+        this.screen = screens ? new GapScreen(gaps, margins, LONGEST_HEAD, MERGED_PARAGRAPHS) : null;
         this.scorer = gaps.scorer();
         this.words = scorer.words();
         this.margins = margins;
         this.english = english;
     }
 
-    /** Returns the pieces of a paragraph's text, or only {@code whole}. */
-    public List<Piece> divide(String text, Piece whole, long articleLength, Cuts cuts) {
+    /** Returns the segments of a paragraph's text, or only {@code whole}. */
+    public List<Segment> divide(String text, Segment whole, long articleLength, Cuts cuts) {
         boolean isLong = isLong(text, articleLength);
         if (text.length() <= SHORTEST_STORY || (screen != null && !isLong && !screen.mayNeedDivision(text))) {
             return List.of(whole);
@@ -69,19 +69,19 @@ public final class ParagraphDivider {
             return List.of(whole);
         }
         words.open(text, 0, text.length());
-        List<Piece> pieces = List.of(whole);
+        List<Segment> segments = List.of(whole);
         if (isLong || (text.length() >= MERGED_ARTICLE && hasGluedSentences())) {
-            pieces = cut(text, whole, isOtherLanguage(text) ? Piece.Kind.SENTENCE : Piece.Kind.FLATTENED, cuts);
+            segments = cut(text, whole, isOtherLanguage(text) ? Segment.Kind.SENTENCE : Segment.Kind.FLATTENED, cuts);
         } else if (hasAttachedBoilerplate(text) && !isOtherLanguage(text)) {
-            pieces = cut(text, whole, Piece.Kind.ATTACHED, cuts);
+            segments = cut(text, whole, Segment.Kind.ATTACHED, cuts);
         }
         words.release();
-        return pieces;
+        return segments;
     }
 
     /** Tests whether the length alone suggests that a text holds several paragraphs. */
     private static boolean isLong(String text, long articleLength) {
-        return text.length() >= MERGED_PASSAGE
+        return text.length() >= MERGED_PARAGRAPHS
                 || (text.length() >= MERGED_ARTICLE && 2L * text.length() >= articleLength);
     }
 
@@ -117,8 +117,8 @@ public final class ParagraphDivider {
         return gap.lineBreak() >= (endsSentence ? margins.sentence() : margins.unpunctuated());
     }
 
-    private List<Piece> cut(String text, Piece whole, Piece.Kind kind, Cuts cuts) {
-        boolean otherLanguage = kind == Piece.Kind.SENTENCE;
+    private List<Segment> cut(String text, Segment whole, Segment.Kind kind, Cuts cuts) {
+        boolean otherLanguage = kind == Segment.Kind.SENTENCE;
         List<Candidate> candidates = new ArrayList<>();
         for (int word = 1; word < words.size(); word++) {
             if (words.mayStartParagraph(word) && !isInsideMarks(text, word)) {
@@ -129,7 +129,7 @@ public final class ParagraphDivider {
         if (selected.isEmpty()) {
             return List.of(whole);
         }
-        List<Piece> pieces = new ArrayList<>();
+        List<Segment> segments = new ArrayList<>();
         int start = 0;
         Gap before = Gap.LINE_END;
         Gap inside = Gap.NONE;
@@ -137,7 +137,7 @@ public final class ParagraphDivider {
             int word = candidates.get(i).word;
             Gap gap = candidates.get(i).gap;
             if (selected.get(i)) {
-                pieces.add(new Piece(whole.line(), start, words.end(word - 1), kind, before, inside, gap));
+                segments.add(new Segment(whole.line(), start, words.end(word - 1), kind, before, inside, gap));
                 start = words.start(word);
                 before = gap;
                 inside = Gap.NONE;
@@ -145,8 +145,8 @@ public final class ParagraphDivider {
                 inside = inside.max(gap);
             }
         }
-        pieces.add(new Piece(whole.line(), start, text.length(), kind, before, inside, Gap.LINE_END));
-        return pieces;
+        segments.add(new Segment(whole.line(), start, text.length(), kind, before, inside, Gap.LINE_END));
+        return segments;
     }
 
     /** Returns the indexes of the candidates at which to cut. */
@@ -160,7 +160,7 @@ public final class ParagraphDivider {
                 continue;
             }
             int end = isLast ? text.length() : words.end(candidates.get(i).word - 1);
-            if (end - start >= LONG_PIECE && SentenceBoundaries.isTerminated(text, end)) {
+            if (end - start >= LONG_SEGMENT && SentenceBoundaries.isTerminated(text, end)) {
                 int sentence = likelySentenceStart(candidates.subList(first, i), start, end, cuts);
                 if (sentence >= 0) {
                     selected.set(first + sentence);
@@ -186,7 +186,7 @@ public final class ParagraphDivider {
     }
 
     /**
-     * A long piece may be a menu that runs into a sentence. Returns the index of the best gap before that sentence, or -1.
+     * A long segment may be a menu that runs into a sentence. Returns the index of the best gap before that sentence, or -1.
      * Both parts are then scored, but removed only together.
      */
     private int likelySentenceStart(List<Candidate> inside, int start, int end, Cuts cuts) {
@@ -224,8 +224,8 @@ public final class ParagraphDivider {
         return words.endsSentence(word - 1) && !words.isLowerCase(word) && !isAbbreviation;
     }
 
-    /** Returns whether the gap between two pieces of a text may lie inside a sentence. */
-    public boolean isDoubtfulGap(String text, Piece first, Piece second) {
+    /** Returns whether the gap between two segments of a text may lie inside a sentence. */
+    public boolean isDoubtfulGap(String text, Segment first, Segment second) {
         return first.after().lineBreak() < margins.removal()
                 && !SentenceBoundaries.isBetweenSentences(text, first.end(), second.start());
     }

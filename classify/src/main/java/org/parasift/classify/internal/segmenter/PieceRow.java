@@ -1,12 +1,12 @@
 package org.parasift.classify.internal.segmenter;
 
 /**
- * A piece of a divided paragraph, for training the trees that score pieces.
+ * A segment of a divided paragraph, for training the trees that score segments.
  *
- * @param features the values of {@link PieceColumns#NAMES}
+ * @param features the values of {@code PieceColumns.NAMES}
  * @param start the offset in the article's text
  * @param end the end offset, exclusive
- * @param isTied whether the piece is kept or dropped together with the previous one
+ * @param isTied whether the segment is kept or dropped together with the previous one
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record PieceRow(float[] features, Piece.Kind kind, int start, int end, boolean isTied) {}
+public record PieceRow(float[] features, Segment.Kind kind, int start, int end, boolean isTied) {}

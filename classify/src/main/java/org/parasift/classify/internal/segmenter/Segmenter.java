@@ -36,10 +36,10 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
     }
 
     /**
-     * The spam probabilities from which a piece is dropped.
+     * The spam probabilities from which a segment is dropped.
      *
-     * @param flattened for a piece of a flattened line
-     * @param attached for a piece of an ordinary line
+     * @param flattened for a segment of a flattened line
+     * @param attached for a segment of an ordinary line
      * @param otherLanguage for a sentence in a language other than English
      * @param line the threshold for whole lines that these were chosen with
      */

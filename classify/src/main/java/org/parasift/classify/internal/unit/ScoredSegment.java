@@ -9,12 +9,12 @@ import org.parasift.text.Paragraph;
 /**
  * A line or a part of a line, and the unit that has its prediction.
  *
- * @param span the offsets of the segment, with the index and block of its line
+ * @param range the offsets of the segment, with the index and block of its line
  * @param isDependent whether the segment only shares the unit's result, and is no part of its text
  */
-public record ScoredSegment(Paragraph span, Unit unit, boolean isDependent) {
-    public ScoredSegment(Paragraph span, Unit unit) {
-        this(span, unit, false);
+public record ScoredSegment(Paragraph range, Unit unit, boolean isDependent) {
+    public ScoredSegment(Paragraph range, Unit unit) {
+        this(range, unit, false);
     }
 
     /** Returns one segment per line. */

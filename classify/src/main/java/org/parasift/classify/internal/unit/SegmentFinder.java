@@ -8,7 +8,7 @@ public interface SegmentFinder {
     /** Returns the segments of an article, given its finished table. They are valid until the next call. */
     List<ScoredSegment> segments(Article article, UnitTable table);
 
-    /** Returns an article with line breaks for its literal ones, and between the pieces of its merged lines. */
+    /** Returns an article with line breaks for its literal ones, and between the segments of its merged lines. */
     Article restoreLineBreaks(Article article);
 
     /** Frees whatever refers to the last article. */

@@ -7,7 +7,7 @@ import org.parasift.classify.internal.score.TextModelScorer;
 
 /**
  * One row of a {@link UnitTable}: text that is scored as a whole. It is usually a line, and sometimes
- * several joined lines, a piece of a line or a block of a web page. The fields are the columns that the passes fill, in their order.
+ * several joined lines, a segment of a line or a block of a web page. The fields are the columns that the passes fill, in their order.
  */
 public final class Unit {
     /** The position of this row, and of the unit among the paragraphs of the prepared text. */
@@ -25,8 +25,8 @@ public final class Unit {
     /** The unit's own scores. They depend neither on the topic nor on rescoring. */
     public final UnitScores scores;
 
-    /** The scores that replace {@link #scores} for a piece of a divided paragraph; otherwise null. */
-    public @Nullable UnitScores pieceScores;
+    /** The scores that replace {@link #scores} for a segment of a divided paragraph; otherwise null. */
+    public @Nullable UnitScores segmentScores;
 
     /** The current prediction, which a rescoring pass may base on other scores. */
     public final UnitPrediction prediction;
@@ -65,7 +65,7 @@ public final class Unit {
 
     /** Returns the scores that the prediction starts from. */
     public UnitScores ownScores() {
-        return pieceScores == null ? scores : pieceScores;
+        return segmentScores == null ? scores : segmentScores;
     }
 
     /** Returns the number of characters. */

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.layout.Span;
+import org.parasift.classify.internal.layout.SourceRange;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnitScorer;
@@ -36,8 +36,8 @@ public final class UnitTable {
     /** Null unless the model finds its units before it scores them. */
     private @Nullable UnitLayout layout;
 
-    private Map<Span, Unit> separatedSpans = Map.of();
-    private List<Unit> spanResults = List.of();
+    private Map<SourceRange, Unit> separatedRanges = Map.of();
+    private List<Unit> rangeResults = List.of();
     private List<Unit> lineResults = List.of();
 
     private ArticleSettings settings = ArticleSettings.DEFAULT;
@@ -73,7 +73,7 @@ public final class UnitTable {
         for (int i = 0; i < Math.min(size, rows.size()); i++) {
             Unit unit = rows.get(i);
             unit.scores.release(textScorer);
-            unit.pieceScores = null;
+            unit.segmentScores = null;
             unit.prediction.release(unit.scores);
         }
         settings = newSettings;
@@ -81,8 +81,8 @@ public final class UnitTable {
         size = 0;
         lines = 0;
         layout = null;
-        separatedSpans = Map.of();
-        spanResults = List.of();
+        separatedRanges = Map.of();
+        rangeResults = List.of();
         lineResults = List.of();
         otherLanguage = false;
         otherLanguageFraction = 0;
@@ -113,7 +113,7 @@ public final class UnitTable {
         settings = settings.withAnyTopic(anyTopic);
     }
 
-    /** Appends a unit with its span in the prepared text. */
+    /** Appends a unit with its range in the prepared text. */
     public void addUnit(int start, int end) {
         if (size == rows.size()) {
             rows.add(new Unit(size, new UnitScores(textScorer), labels));
@@ -157,25 +157,25 @@ public final class UnitTable {
         return layout;
     }
 
-    /** Records the spans that have a result of their own, because a template has separated them from their unit. */
-    public void setSeparatedSpans(Map<Span, Unit> results) {
-        separatedSpans = results;
+    /** Records the ranges that have a result of their own, because a template has separated them from their unit. */
+    public void setSeparatedRanges(Map<SourceRange, Unit> results) {
+        separatedRanges = results;
     }
 
-    /** Returns the spans that were {@linkplain #setSeparatedSpans separated}, with their results. */
-    public Map<Span, Unit> separatedSpans() {
-        return separatedSpans;
+    /** Returns the ranges that were {@linkplain #setSeparatedRanges separated}, with their results. */
+    public Map<SourceRange, Unit> separatedRanges() {
+        return separatedRanges;
     }
 
-    /** Records which unit has the result of each span of the layout, and of each line. */
-    public void setResults(List<Unit> ofSpans, List<Unit> ofLines) {
-        spanResults = ofSpans;
+    /** Records which unit has the result of each range of the layout, and of each line. */
+    public void setResults(List<Unit> ofRanges, List<Unit> ofLines) {
+        rangeResults = ofRanges;
         lineResults = ofLines;
     }
 
-    /** Returns the unit that has the result of a span of the layout. */
-    public Unit ofSpan(int span) {
-        return spanResults.get(span);
+    /** Returns the unit that has the result of a range of the layout. */
+    public Unit ofRange(int range) {
+        return rangeResults.get(range);
     }
 
     /** Returns the number of units. */

@@ -21,13 +21,13 @@ class GapScreenTest {
 
     private final GapScreen screen = new GapScreen(SEGMENTER.gaps(), SEGMENTER.margins(), 12, 1500);
 
-    private static List<Piece> divide(String text, boolean screens) {
+    private static List<Segment> divide(String text, boolean screens) {
         return new ParagraphDivider(
                         SEGMENTER.gaps(),
                         SEGMENTER.margins(),
                         BuiltInParts.detector().englishCheck(),
                         screens)
-                .divide(text, Piece.whole(0, text.length()), 100_000, (end, next) -> true);
+                .divide(text, Segment.whole(0, text.length()), 100_000, (end, next) -> true);
     }
 
     @ParameterizedTest
@@ -44,7 +44,7 @@ class GapScreenTest {
                 "\"%s\" Follow us on Twitter for the latest news.",
                 "%1$s%1$s%1$s%1$s"
             })
-    void aScreenedParagraphHasTheSamePieces(String frame) {
+    void aScreenedParagraphHasTheSameSegments(String frame) {
         String text = frame.formatted(STORY);
         assertThat(divide(text, true)).isEqualTo(divide(text, false)).hasSizeGreaterThan(1);
     }

@@ -3,8 +3,8 @@ package org.parasift.classify.internal.legacy.pieces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.Row;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.features.text.Chars;
 
@@ -29,7 +29,7 @@ public final class PieceColumns {
     private static final double CERTAIN = 1e-6;
 
     private final List<String> texts;
-    private final List<Piece> pieces;
+    private final List<Segment> pieces;
     private final double[] scores;
     private final boolean otherLanguage;
     private final int size;
@@ -53,7 +53,7 @@ public final class PieceColumns {
      * @param spam the spam probability of each unit
      * @param otherLanguage whether the language-neutral model has scored them
      */
-    public PieceColumns(List<String> texts, List<Piece> pieces, double[] spam, boolean otherLanguage) {
+    public PieceColumns(List<String> texts, List<Segment> pieces, double[] spam, boolean otherLanguage) {
         this.texts = texts;
         this.pieces = pieces;
         this.otherLanguage = otherLanguage;
@@ -107,7 +107,7 @@ public final class PieceColumns {
 
     /** Returns the features of a unit. */
     public float[] row(int unit) {
-        Piece piece = pieces.get(unit);
+        Segment piece = pieces.get(unit);
         Row row = new Row(NAMES.size());
         row.add(score(unit)).add(score(unit - 1)).add(score(unit + 1));
         row.add(score(unit - 2)).add(score(unit + 2));
@@ -156,7 +156,7 @@ public final class PieceColumns {
     private void addPlace(int unit, Row row) {
         int first = paragraphStarts[unit];
         int end = paragraphEnds[unit];
-        row.add(pieces.get(unit).kind() != Piece.Kind.ATTACHED).add(lengths[end] - lengths[first]);
+        row.add(pieces.get(unit).kind() != Segment.Kind.ATTACHED).add(lengths[end] - lengths[first]);
         row.add(lengths[unit] - lengths[first]).add(lengths[end] - lengths[unit + 1]);
         row.add(fraction(story, first, end));
         double elsewhere = lengths[end] - lengths[first] - length(unit);

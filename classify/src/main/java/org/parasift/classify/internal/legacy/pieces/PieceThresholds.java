@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.legacy.pieces;
 
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter.Thresholds;
 
 /** Relates the thresholds for the pieces of a line to the one for whole lines. */
@@ -9,7 +9,7 @@ public final class PieceThresholds {
     private PieceThresholds() {}
 
     /** Returns what to add to the log-odds of a piece, so that the threshold for lines drops it from its own. */
-    public static double offset(Thresholds thresholds, Piece.Kind kind) {
+    public static double offset(Thresholds thresholds, Segment.Kind kind) {
         double own =
                 switch (kind) {
                     case ATTACHED -> thresholds.attached();

@@ -3,8 +3,8 @@ package org.parasift.train.news.internal.segments;
 import java.util.List;
 import org.parasift.classify.Model;
 import org.parasift.classify.SegmentRows;
-import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.PieceRow;
+import org.parasift.classify.internal.segmenter.Segment;
 
 /** Divides articles as a classifier does, and labels their pieces. Owned by one thread. */
 final class PieceRows {
@@ -27,7 +27,7 @@ final class PieceRows {
         Extracted merged() {
             return new Extracted(
                     rows.stream()
-                            .filter(row -> row.piece.kind() != Piece.Kind.ATTACHED)
+                            .filter(row -> row.piece.kind() != Segment.Kind.ATTACHED)
                             .toList(),
                     story);
         }

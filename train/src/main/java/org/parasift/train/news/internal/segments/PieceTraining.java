@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.classify.Trees;
 import org.parasift.classify.internal.legacy.pieces.PieceColumns;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
@@ -35,9 +35,9 @@ final class PieceTraining {
     /**
      * The pieces of one rendering of an article.
      *
-     * @param selects the kind of piece whose threshold the sample helps to select, or {@link Piece.Kind#LINE} for none
+     * @param selects the kind of piece whose threshold the sample helps to select, or {@link Segment.Kind#LINE} for none
      */
-    record Sample(Extracted pieces, int fold, double weight, Piece.Kind selects) {}
+    record Sample(Extracted pieces, int fold, double weight, Segment.Kind selects) {}
 
     /** The weighted story characters that are lost if a piece with this probability is dropped. */
     private record Loss(double probability, double characters) {}
@@ -82,7 +82,7 @@ final class PieceTraining {
     }
 
     /** Returns the lowest threshold at which the samples for a kind of piece keep a fraction of their story. */
-    double threshold(Piece.Kind kind, double recall) {
+    double threshold(Segment.Kind kind, double recall) {
         double story = 0;
         List<Loss> losses = new ArrayList<>();
         for (Sample sample : samples) {

@@ -15,7 +15,7 @@ import org.parasift.classify.SegmentModel;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.legacy.pieces.PieceColumns;
-import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
@@ -85,9 +85,9 @@ public final class SegmenterTraining {
                 .toList();
         PieceTraining pieces = new PieceTraining(samples, foldModels.size(), settings);
         Map<String, Double> limits = limits(
-                pieces.threshold(Piece.Kind.FLATTENED, settings.number("segments.flattened.target-recall")),
-                pieces.threshold(Piece.Kind.ATTACHED, settings.number("segments.attached.target-recall")),
-                pieces.threshold(Piece.Kind.SENTENCE, settings.number("segments.other-languages.target-recall")));
+                pieces.threshold(Segment.Kind.FLATTENED, settings.number("segments.flattened.target-recall")),
+                pieces.threshold(Segment.Kind.ATTACHED, settings.number("segments.attached.target-recall")),
+                pieces.threshold(Segment.Kind.SENTENCE, settings.number("segments.other-languages.target-recall")));
         return IntStream.range(0, gaps.size())
                 .mapToObj(fold -> SegmentModel.of(
                         gaps.get(fold).scores(), joins, pieces.trees().get(fold), limits))
@@ -184,7 +184,7 @@ public final class SegmenterTraining {
         for (LabelledLines article : data.otherLanguages()) {
             if (data.foldOf(article) == fold) {
                 Scrape scrape = Scraper.ONE_SPACE.scrape(article, random(article.id(), "pieces"));
-                samples.add(new Sample(rows.extract(scrape), fold, weight(article.site()), Piece.Kind.SENTENCE));
+                samples.add(new Sample(rows.extract(scrape), fold, weight(article.site()), Segment.Kind.SENTENCE));
             }
         }
         for (ScrapedPage page : data.scraped()) {
@@ -193,7 +193,7 @@ public final class SegmenterTraining {
                 PieceRows.Extracted pieces = rows.extract(page.scrape())
                         .merged()
                         .withStoryWeight(settings.number("segments.pieces.scraped-story-weight"));
-                samples.add(new Sample(pieces, fold, weight, Piece.Kind.LINE));
+                samples.add(new Sample(pieces, fold, weight, Segment.Kind.LINE));
             }
         }
         return samples;
@@ -204,26 +204,27 @@ public final class SegmenterTraining {
         SplittableRandom random = random(article.id(), "attached");
         boolean isRepresentative = data.representative().contains(article.id());
         Scrape lines = Scraper.TRUE_LINES.scrape(article, random);
-        samples.add(sample(article, rows.extract(lines), isRepresentative ? Piece.Kind.ATTACHED : Piece.Kind.LINE));
+        samples.add(sample(article, rows.extract(lines), isRepresentative ? Segment.Kind.ATTACHED : Segment.Kind.LINE));
         Scrape attached = Scraper.ATTACHED.scrape(withAttachment(article, random), random);
-        samples.add(sample(article, rows.extract(attached), Piece.Kind.LINE));
+        samples.add(sample(article, rows.extract(attached), Segment.Kind.LINE));
     }
 
     private void addFlattened(LabelledLines article, PieceRows rows, List<Sample> samples) {
         SplittableRandom random = random(article.id(), "flattened");
         if (data.representative().contains(article.id())) {
-            samples.add(sample(article, rows.extract(Scraper.ONE_SPACE.scrape(article, random)), Piece.Kind.FLATTENED));
+            samples.add(
+                    sample(article, rows.extract(Scraper.ONE_SPACE.scrape(article, random)), Segment.Kind.FLATTENED));
         }
         Scraper flattening = any(FLATTENING, random);
         Scrape whole = noisy(flattening, withAttachment(article, random), random);
-        samples.add(sample(article, rows.extract(whole), Piece.Kind.LINE));
+        samples.add(sample(article, rows.extract(whole), Segment.Kind.LINE));
         if (random.nextInt(EXCERPT_INTERVAL) == 0) {
             Scrape part = flattening.scrape(excerpt(article, random), random);
-            samples.add(sample(article, rows.extract(part), Piece.Kind.LINE));
+            samples.add(sample(article, rows.extract(part), Segment.Kind.LINE));
         }
     }
 
-    private Sample sample(LabelledLines article, PieceRows.Extracted pieces, Piece.Kind selects) {
+    private Sample sample(LabelledLines article, PieceRows.Extracted pieces, Segment.Kind selects) {
         return new Sample(pieces, data.foldOf(article), weight(article.site()), selects);
     }
 

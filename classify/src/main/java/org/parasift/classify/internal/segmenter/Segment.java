@@ -9,12 +9,12 @@ import org.parasift.text.Paragraph;
  * @param start the offset in the text that was divided
  * @param end the end offset, exclusive
  * @param kind why the line was divided here
- * @param before the gap before the piece
- * @param inside the greatest scores of the gaps within the piece
- * @param after the gap after the piece
+ * @param before the gap before the segment
+ * @param inside the greatest scores of the gaps within the segment
+ * @param after the gap after the segment
  */
-public record Piece(int line, int start, int end, Kind kind, Gap before, Gap inside, Gap after) {
-    /** The origin of a piece. */
+public record Segment(int line, int start, int end, Kind kind, Gap before, Gap inside, Gap after) {
+    /** The origin of a segment. */
     public enum Kind {
         /** A whole line. */
         LINE,
@@ -28,19 +28,19 @@ public record Piece(int line, int start, int end, Kind kind, Gap before, Gap ins
         ATTACHED
     }
 
-    /** Returns the piece for a line that is not divided. */
-    public static Piece of(Paragraph line) {
+    /** Returns the segment for a line that is not divided. */
+    public static Segment of(Paragraph line) {
         return unscored(line.index(), line.start(), line.end(), Kind.LINE);
     }
 
-    /** Returns the piece for a paragraph that is not divided, with offsets in its own text. */
-    public static Piece whole(int paragraph, int length) {
+    /** Returns the segment for a paragraph that is not divided, with offsets in its own text. */
+    public static Segment whole(int paragraph, int length) {
         return unscored(paragraph, 0, length, Kind.LINE);
     }
 
-    /** Returns a piece whose boundaries do not come from the gap model. */
-    public static Piece unscored(int line, int start, int end, Kind kind) {
-        return new Piece(line, start, end, kind, Gap.LINE_END, Gap.NONE, Gap.LINE_END);
+    /** Returns a segment whose boundaries do not come from the gap model. */
+    public static Segment unscored(int line, int start, int end, Kind kind) {
+        return new Segment(line, start, end, kind, Gap.LINE_END, Gap.NONE, Gap.LINE_END);
     }
 
     /** Returns the number of characters. */
@@ -48,8 +48,8 @@ public record Piece(int line, int start, int end, Kind kind, Gap before, Gap ins
         return end - start;
     }
 
-    /** Returns the piece that extends from this one to the end of a later one in the same line. */
-    public Piece through(Piece last) {
-        return new Piece(line, start, last.end, kind, before, inside.max(last.inside), last.after);
+    /** Returns the segment that extends from this one to the end of a later one in the same line. */
+    public Segment through(Segment last) {
+        return new Segment(line, start, last.end, kind, before, inside.max(last.inside), last.after);
     }
 }

@@ -6,14 +6,14 @@ package org.parasift.classify.internal.layout;
  * @param line the index of the line
  * @param start the offset in the article's text
  * @param end the end offset, exclusive
- * @param unit the index of the unit; for a {@link Role#DEPENDENT} span, that of the line it depends on; otherwise -1
+ * @param unit the index of the unit; for a {@link Role#DEPENDENT} range, that of the line it depends on; otherwise -1
  */
-public record Span(int line, int start, int end, Role role, int unit) {
-    /** How a span gets its result. */
+public record SourceRange(int line, int start, int end, Role role, int unit) {
+    /** How a range gets its result. */
     public enum Role {
-        /** The span's text is part of its unit. */
+        /** The range's text is part of its unit. */
         CONTENT,
-        /** The span is not scored, and stays as long as any part of another line does. It can depend on several. */
+        /** The range is not scored, and stays as long as any part of another line does. It can depend on several. */
         DEPENDENT,
         /** The user's front matter, which is kept. */
         FRONT_MATTER,

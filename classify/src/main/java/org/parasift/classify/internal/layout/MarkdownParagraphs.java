@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.internal.layout.Passage.Kind;
-import org.parasift.classify.internal.layout.Span.Role;
+import org.parasift.classify.internal.layout.SourceRange.Role;
+import org.parasift.classify.internal.layout.VisibleParagraph.Kind;
 import org.parasift.classify.internal.markdown.Block;
 import org.parasift.classify.internal.markdown.Inline;
 import org.parasift.classify.internal.markdown.Markdown;
@@ -14,10 +14,10 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /**
- * Sorts the lines of an article into passages and lines that are only syntax. The latter depend on the passages that need
+ * Sorts the lines of an article into paragraphs and lines that are only syntax. The latter depend on the paragraphs that need
  * them, so that what remains after cleaning is well-formed Markdown.
  */
-final class MarkdownPassages {
+final class MarkdownParagraphs {
     /** A longer line is a paragraph, even after a number sign or above a row of dashes. */
     private static final int LONGEST_HEADING = 300;
 
@@ -29,10 +29,10 @@ final class MarkdownPassages {
     private final Markdown markdown;
     private final MarkdownLines structure;
     private final VisibleText visible;
-    private final List<Passage> passages = new ArrayList<>();
+    private final List<VisibleParagraph> paragraphs = new ArrayList<>();
     private final UnscoredLines unscored = new UnscoredLines();
 
-    MarkdownPassages(Article article, Markdown markdown, MarkdownLines structure, VisibleText visible) {
+    MarkdownParagraphs(Article article, Markdown markdown, MarkdownLines structure, VisibleText visible) {
         this.article = article;
         this.lines = article.paragraphs();
         this.markdown = markdown;
@@ -45,16 +45,16 @@ final class MarkdownPassages {
         addDefinitions();
     }
 
-    /** Returns the passages in text order. */
-    List<Passage> passages() {
-        return passages;
+    /** Returns the paragraphs in text order. */
+    List<VisibleParagraph> paragraphs() {
+        return paragraphs;
     }
 
     UnscoredLines unscored() {
         return unscored;
     }
 
-    /** Reads the passage or block that starts at a line, and returns the line after it. */
+    /** Reads the paragraph or block that starts at a line, and returns the line after it. */
     private int add(int line) {
         Block block = structure.block(line);
         if (block == null) {
@@ -73,20 +73,20 @@ final class MarkdownPassages {
 
     private int addText(int line) {
         Kind kind = visible.isQuoted(lines.get(line)) ? Kind.QUOTATION : Kind.TEXT;
-        return addPassage(line, structure.endOfParagraph(line), kind);
+        return addParagraph(line, structure.endOfParagraph(line), kind);
     }
 
-    private int addPassage(int first, int end, Kind kind) {
+    private int addParagraph(int first, int end, Kind kind) {
         MappedText text = visible.of(first, end);
         if (!text.text().isEmpty()) {
-            passages.add(new Passage(lines.subList(first, end), text, kind));
+            paragraphs.add(new VisibleParagraph(lines.subList(first, end), text, kind));
         } else if (visible.isOnlyLinks(
                 lines.get(first).start(), lines.get(end - 1).end())) {
             addFixed(first, end, Role.ADDRESS);
-        } else if (kind == Kind.QUOTATION && !passages.isEmpty() && end == first + 1) {
+        } else if (kind == Kind.QUOTATION && !paragraphs.isEmpty() && end == first + 1) {
             // A bare > separates two quoted paragraphs.
             unscored.addDependent(
-                    lines.get(first), passages.get(passages.size() - 1).firstLine());
+                    lines.get(first), paragraphs.get(paragraphs.size() - 1).firstLine());
         } else {
             IntStream.range(first, end).forEach(this::addVerbatim);
         }
@@ -96,7 +96,7 @@ final class MarkdownPassages {
     /** Adds a line that has only syntax, which the model knows as a separator. */
     private int addVerbatim(int line) {
         Paragraph own = lines.get(line);
-        passages.add(new Passage(List.of(own), visible.verbatim(own), Kind.TEXT));
+        paragraphs.add(new VisibleParagraph(List.of(own), visible.verbatim(own), Kind.TEXT));
         return line + 1;
     }
 
@@ -110,7 +110,7 @@ final class MarkdownPassages {
         Kind kind = block.level() == 1 ? Kind.TITLE : Kind.SUBHEADING;
         int end = structure.endOfParagraph(line);
         if (article.text().startsWith("#", block.start())) {
-            return addPassage(line, end, visible.of(line, end).text().length() <= LONGEST_HEADING ? kind : Kind.TEXT);
+            return addParagraph(line, end, visible.of(line, end).text().length() <= LONGEST_HEADING ? kind : Kind.TEXT);
         }
         boolean isUnderlined = end < lines.size()
                 && lines.get(end).start() < block.end()
@@ -118,7 +118,7 @@ final class MarkdownPassages {
         String text = isUnderlined ? visible.of(line, end).text() : "";
         boolean isHeading =
                 !text.isEmpty() && text.length() <= LONGEST_HEADING && (kind == Kind.TITLE || !text.endsWith("."));
-        return isHeading ? addPassage(line, end + 1, kind) : addText(line);
+        return isHeading ? addParagraph(line, end + 1, kind) : addText(line);
     }
 
     private int trailingSpaces(Block block) {
@@ -129,23 +129,23 @@ final class MarkdownPassages {
         return block.end() - end;
     }
 
-    /** A fence that is never closed is probably a separator, so it does not make the rest of the article one passage. */
+    /** A fence that is never closed is probably a separator, so it does not make the rest of the article one paragraph. */
     private int addCode(int line) {
         int end = structure.endOfBlock(line);
         boolean isClosed = end - line > 1 && visible.of(end - 1, end).text().isEmpty();
         MappedText code = visible.of(line, end);
         if (!isClosed) {
             for (int next = line; next < end; next++) {
-                addPassage(next, next + 1, Kind.TEXT);
+                addParagraph(next, next + 1, Kind.TEXT);
             }
         } else if (code.text().isEmpty()) {
             addVerbatim(line);
             addDependents(line + 1, end, lines.get(line));
-        } else if (!passages.isEmpty()
-                && passages.get(passages.size() - 1).text().endsWith(":")) {
-            addDependents(line, end, passages.get(passages.size() - 1).firstLine());
+        } else if (!paragraphs.isEmpty()
+                && paragraphs.get(paragraphs.size() - 1).text().endsWith(":")) {
+            addDependents(line, end, paragraphs.get(paragraphs.size() - 1).firstLine());
         } else {
-            passages.add(new Passage(lines.subList(line, end), code, Kind.CODE));
+            paragraphs.add(new VisibleParagraph(lines.subList(line, end), code, Kind.CODE));
         }
         return end;
     }
@@ -165,9 +165,9 @@ final class MarkdownPassages {
         }
         if (IntStream.range(header, end)
                 .allMatch(row -> visible.of(row, row + 1).text().length() <= LONGEST_ROW)) {
-            return addPassage(header, Math.max(end, structure.endOfParagraph(end - 1)), Kind.TABLE);
+            return addParagraph(header, Math.max(end, structure.endOfParagraph(end - 1)), Kind.TABLE);
         }
-        addPassage(header, header + 2, Kind.TEXT);
+        addParagraph(header, header + 2, Kind.TEXT);
         int row = header + 2;
         while (row < end) {
             addDependents(header, header + 2, lines.get(row));

@@ -4,13 +4,13 @@ import java.util.List;
 import org.parasift.text.Paragraph;
 
 /**
- * Lines that are read as one paragraph. A passage becomes one unit, or several if it is divided.
+ * Lines that are read as one paragraph. It becomes one unit, or several if it is divided.
  *
  * @param lines the lines, in order
  * @param visible their text without Markdown syntax, which is not empty unless the whole article is
  */
-record Passage(List<Paragraph> lines, MappedText visible, Kind kind) {
-    /** The role of a passage, as its syntax shows it. */
+record VisibleParagraph(List<Paragraph> lines, MappedText visible, Kind kind) {
+    /** The role of a paragraph, as its syntax shows it. */
     enum Kind {
         TEXT,
         /** A block quote. */
@@ -21,17 +21,17 @@ record Passage(List<Paragraph> lines, MappedText visible, Kind kind) {
         TABLE,
         CODE;
 
-        /** Returns whether a passage of this kind may be joined with others or divided. */
+        /** Returns whether a paragraph of this kind may be joined with others or divided. */
         boolean isProse() {
             return this == TEXT || this == QUOTATION;
         }
     }
 
-    /** Joins some passages into one of a given kind. */
-    static Passage join(List<Passage> parts, Kind kind) {
-        return new Passage(
+    /** Joins some paragraphs into one of a given kind. */
+    static VisibleParagraph join(List<VisibleParagraph> parts, Kind kind) {
+        return new VisibleParagraph(
                 parts.stream().flatMap(part -> part.lines.stream()).toList(),
-                MappedText.join(parts.stream().map(Passage::visible).toList()),
+                MappedText.join(parts.stream().map(VisibleParagraph::visible).toList()),
                 kind);
     }
 
@@ -53,7 +53,7 @@ record Passage(List<Paragraph> lines, MappedText visible, Kind kind) {
         return lines.get(lines.size() - 1).end();
     }
 
-    Passage with(MappedText other) {
-        return new Passage(lines, other, kind);
+    VisibleParagraph with(MappedText other) {
+        return new VisibleParagraph(lines, other, kind);
     }
 }
