@@ -27,6 +27,10 @@ abstract class BaseCommand implements Callable<Integer> {
         say("warning: " + what);
     }
 
+    void warnNothingIsTrained(String option) {
+        warn(option + " has no effect, because " + spec.name() + " no longer trains models");
+    }
+
     /** Warns if other programs are using the CPU, and returns the run's description with that recorded. */
     RunInfo checkLoad(RunInfo run) {
         if (run.busy() || !CpuLoad.isBusy()) {

@@ -12,7 +12,6 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.news.BuiltInTraining;
 import org.parasift.train.news.internal.measures.ScraperCorpus;
 import picocli.CommandLine.Command;
@@ -52,9 +51,8 @@ final class ScrapersCommand extends ScoreCommand {
     @Option(
             names = "--models",
             paramLabel = "DIR",
-            description =
-                    "Clean each site with the fold model that has not seen it. The folds are trained and cached in"
-                            + " this folder, which can be the --cache of train --shipped.")
+            description = "Clean each site with a network that has not seen it. The folds are trained and cached in"
+                    + " this folder, which can be the --cache of train --shipped.")
     private @Nullable Path models;
 
     @Override
@@ -65,19 +63,17 @@ final class ScrapersCommand extends ScoreCommand {
         Path data = data(pages, texts);
         ScraperCorpus corpus =
                 ScraperCorpus.read(data.resolve(pages), data.resolve(texts), quick ? QUICK_PAGES : Integer.MAX_VALUE);
-        return new ScraperBenchmark(modelsBySite(data)).report(corpus);
-    }
-
-    /** Returns the function from a page's site to the model that cleans its texts. */
-    private Function<String, Model> modelsBySite(Path data) throws IOException {
         if (models != null) {
-            XGBoostLibrary.require();
-            conditions.put("Model", "built-in, cross-validated by site");
+            conditions.put(
+                    "Model",
+                    "built-in, with the network cross-validated by site; the segmenter has seen the default pages");
             Path labels = Reports.root().resolve("train/labels");
-            return BuiltInTraining.heldOutModels(data, labels, Settings.defaults(), Optional.of(models), this::say);
+            Function<String, Model> bySite =
+                    BuiltInTraining.heldOutModels(data, labels, Settings.defaults(), Optional.of(models), this::say);
+            return new ScraperBenchmark(bySite).report(corpus);
         }
         Model measured = model == null ? ParagraphClassifier.builtIn().model() : ModelFile.read(model);
         conditions.put("Model", model == null ? "built-in" : String.valueOf(model.getFileName()));
-        return site -> measured;
+        return ScraperBenchmark.reportOf(measured, corpus);
     }
 }

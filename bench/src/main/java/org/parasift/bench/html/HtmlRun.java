@@ -45,6 +45,9 @@ public final class HtmlRun {
     private static final int QUICK_PAGES = 40;
     private static final String UNKNOWN_SOURCE = "unknown";
     private static final String COLUMNS = "System | Pages | F1 | Precision | Recall | Strict F1 | Pages that lose half";
+    private static final String TRAINING_SCORES =
+            " The rows for `--text-only` are training scores: the network was trained on these pages."
+                    + " It also helps the markup model on pages with little markup.";
     private static final String OURS = "Parasift";
     private static final String TRAFILATURA = "trafilatura 2.2.0";
 
@@ -171,7 +174,7 @@ public final class HtmlRun {
                         + "-fold cross-validation by site. F1, precision and recall"
                         + " forgive headlines, standfirsts and captions that the ground truth omits; strict F1 does not."
                         + " Intervals are 95%, clustered by site. Features and settings were developed on all folds but"
-                        + " the first. The text model behind --text-only was trained on some of these sites.",
+                        + " the first.",
                 page -> true);
         Predicate<LabelledPage> firstFold = PageFolds::isHeldOut;
         Table untouched = byLanguage(
@@ -216,7 +219,7 @@ public final class HtmlRun {
         List<List<Object>> rows = new ArrayList<>(rows("All", selected));
         rows.addAll(rows("English", selected.and(english)));
         rows.addAll(rows("Other", selected.and(english.negate())));
-        return new Table(title, text, "Language | " + COLUMNS, rows);
+        return new Table(title, text + TRAINING_SCORES, "Language | " + COLUMNS, rows);
     }
 
     private Table bySource(String title, String text, Predicate<LabelledPage> selected) {
@@ -224,7 +227,7 @@ public final class HtmlRun {
         for (String source : new TreeSet<>(sources.values())) {
             rows.addAll(rows(source, selected.and(page -> source.equals(sources.get(page.id())))));
         }
-        return new Table(title, text, "Source | " + COLUMNS, rows);
+        return new Table(title, text + TRAINING_SCORES, "Source | " + COLUMNS, rows);
     }
 
     /** Returns one row per system for a group of pages, or none if the group is empty. */

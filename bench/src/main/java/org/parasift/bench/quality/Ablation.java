@@ -1,90 +1,105 @@
 package org.parasift.bench.quality;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import org.parasift.bench.quality.VariantScorer.Accuracy;
 import org.parasift.bench.report.Table;
+import org.parasift.classify.FixedRule;
 import org.parasift.classify.Model;
-import org.parasift.train.corpus.Hashes;
-import org.parasift.train.internal.cache.Codec;
-import org.parasift.train.internal.cache.StageCache;
-import org.parasift.train.news.BuiltInTraining;
-import org.parasift.train.news.CrossValidation;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.NewsData;
-import org.parasift.train.news.NewsFolds;
 
-/**
- * Trains variants of the paragraph model on the same folds, and scores them. {@code bench costs} measures all variants,
- * and {@code bench quality --ablation} only those of the {@link #firstStage}.
- *
- * @param threads the number of first-stage models to fit in parallel
- */
-record Ablation(NewsFolds sites, VariantScorer scorer, StageCache cache, int threads, Consumer<String> progress) {
-    /** A model to train, and the title of its group in reports. */
-    record Variant(String kind, String name, StageCache.Computation<List<Model>> foldModels) {}
+/** Scores the built-in model without each of its parts, for {@code bench costs} and {@code bench quality}. */
+final class Ablation {
+    /** The hand-set rules that a model with a network can omit. */
+    static final List<FixedRule> RULES = List.of(FixedRule.FOREIGN_PARAGRAPH, FixedRule.REPEATED_PARAGRAPH);
 
-    /** A scored variant, with its model for the first fold. */
-    record Row(String kind, String name, Model model, Accuracy accuracy) {}
+    private final Model model = ParagraphClassifier.builtIn().model().anySubject();
+    private final UnseenArticles articles;
+    private final List<Example> inserted;
+    private final MaskedNetworks masked;
+    private final long seed;
 
-    /** Lists the first stage on its own, and the same without each part of the recipe or of the data. */
-    List<Variant> firstStage(RecipeVariants recipe, LabelledSets sets, long seed) {
-        Map<String, Function<NewsData, Model>> trainers = new LinkedHashMap<>();
-        trainers.put("all parts", recipe.usual());
-        trainers.putAll(recipe.others(sets));
-        String inputs = BuiltInTraining.fingerprint(sites, recipe.settings(), seed);
-        List<Variant> variants = new ArrayList<>();
-        trainers.forEach((name, trainer) -> variants.add(new Variant(
-                "First stage only",
-                name,
-                () -> foldModels(trainer, Map.of("name", name, "inputs", inputs, "variants", definitions())))));
-        return variants;
+    Ablation(UnseenArticles articles, long seed) {
+        this.articles = articles;
+        this.inserted = articles.inserted(TestSplices.LAYERED, seed);
+        this.masked = new MaskedNetworks(
+                model, articles.rows().stream().map(Example::article).distinct().toList());
+        this.seed = seed;
     }
 
-    /** Hashes the class that defines the variants, because the cache's own key does not cover the benchmarks. */
-    private static String definitions() throws IOException {
-        try (InputStream code = RecipeVariants.class.getResourceAsStream("RecipeVariants.class")) {
-            return Hashes.sha256(Objects.requireNonNull(code).readAllBytes());
+    /** Masks each group of the network's inputs. */
+    Table inputs(Consumer<String> progress) {
+        List<List<Object>> rows = new ArrayList<>();
+        rows.add(scores("Reference", "all parts", model));
+        masked.groups().forEach((name, inputs) -> {
+            progress.accept("masking " + name);
+            rows.add(scores("Inputs", "without " + name, masked.without(inputs)));
+        });
+        rows.add(scores("Layers", "without recurrent layers", masked.withoutRecurrentLayers()));
+
+        List<String> head = new ArrayList<>(List.of("Group", "Recipe"));
+        articles.sets().keySet().forEach(set -> head.add(set + ": average precision"));
+        head.addAll(List.of("Spam removed", "Story kept"));
+        TestSplices.KINDS.forEach(kind -> head.add("B: " + kind));
+        head.add("B: true title dropped");
+        String text =
+                "Each group of inputs is fixed at its mean, without retraining and at the same drop threshold. This shows"
+                        + " how much the network relies on the group; one trained without it would probably lose less. The columns that start"
+                        + " with B show how much of each kind of inserted text is dropped. Intervals are 95% intervals by article. ";
+        return new Table("Ablation", text + UnseenArticles.CAVEAT, String.join(" | ", head), rows);
+    }
+
+    private List<Object> scores(String group, String name, Model variant) {
+        ParagraphClassifier classifier = ParagraphClassifier.of(variant);
+        List<Object> row = new ArrayList<>(List.of(group, name));
+        List<Prediction> all = new ArrayList<>();
+        for (List<Prediction> set : articles.predict(classifier).values()) {
+            row.add(SpamScores.of(set, seed).averagePrecision());
+            all.addAll(set);
         }
-    }
-
-    private List<Model> foldModels(Function<NewsData, Model> trainer, Map<String, String> key) throws IOException {
-        return cache.get(
-                "first-stage variant", key, Codec.MODELS, () -> CrossValidation.fit(sites, trainer, threads, what -> {})
-                        .models());
-    }
-
-    /** Trains and scores each variant. */
-    List<Row> measure(List<Variant> variants) throws IOException {
-        List<Row> rows = new ArrayList<>();
-        for (Variant variant : variants) {
-            progress.accept(variant.kind + ": " + variant.name);
-            List<Model> models = variant.foldModels.run();
-            rows.add(new Row(variant.kind, variant.name, models.get(0), scorer.score(models)));
+        SpamScores overall = SpamScores.of(all, seed);
+        row.add(overall.recall());
+        row.add(overall.kept().value());
+        for (List<Prediction> kind : TestSplices.byKind(Evaluation.decisions(classifier, NewsData.LABELS, inserted))
+                .values()) {
+            row.add(kind.isEmpty() ? "–" : SpamScores.dropped(kind, seed));
         }
-        return rows;
+        return row;
     }
 
-    /** Lays out the results by label file and by kind of inserted text. */
-    static Table table(List<Row> rows) {
-        List<List<Object>> cells = new ArrayList<>();
-        for (Row row : rows) {
-            List<Object> own = new ArrayList<>(List.of(row.kind, row.name));
-            own.addAll(row.accuracy.details().values());
-            cells.add(own);
-        }
+    /** Switches off each hand-set rule. */
+    Table rules() {
+        List<List<Object>> rows = new ArrayList<>();
+        rows.add(errors("none", model));
+        RULES.forEach(rule -> rows.add(errors(name(rule), model.without(rule))));
         return new Table(
-                "Ablation",
-                "Each variant is trained once. The columns that start with B show how much of each kind of inserted text is dropped."
-                        + " Intervals are 95% intervals by article and exclude the variance of training.",
-                "Group | Recipe | "
-                        + String.join(" | ", rows.get(0).accuracy.details().keySet()),
-                cells);
+                "Hand-set rules",
+                "Errors with one rule switched off, on the labelled lines and on the synthetic insertions of generator B.",
+                "Rule switched off | Real: story lost | Real: spam kept | Synthetic: story lost | Synthetic: spam kept",
+                rows);
+    }
+
+    private List<Object> errors(String name, Model variant) {
+        ParagraphClassifier classifier = ParagraphClassifier.of(variant);
+        List<Object> row = new ArrayList<>(List.of(name));
+        for (List<Example> lines : List.of(articles.rows(), inserted)) {
+            List<Example> wrong = Evaluation.decisions(classifier, NewsData.LABELS, lines).stream()
+                    .filter(Prediction::isWrong)
+                    .map(Prediction::example)
+                    .toList();
+            long missed = wrong.stream().filter(NewsData::isSpam).count();
+            row.addAll(List.of(wrong.size() - missed, missed));
+        }
+        return row;
+    }
+
+    /** Returns the name of a rule in reports. */
+    static String name(FixedRule rule) {
+        return rule.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

@@ -5,12 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.parasift.bench.quality.Ablation.Row;
-import org.parasift.bench.quality.VariantScorer.Accuracy;
 import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.classify.ArticleCleaner;
@@ -19,34 +16,29 @@ import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.ArticleIO;
+import org.parasift.text.Article;
 import org.parasift.train.markup.LabelledPage;
-import org.parasift.train.news.NewsData;
 
-/** Times the variants of a {@link CostBenefitRun} and lays out its tables. */
+/** Times the built-in model without each part that can be skipped. */
 final class CostTables {
     private static final int ARTICLES = 300;
     private static final int PAGES = 60;
     private static final int ROUNDS = 12;
 
-    private final List<Row> rows;
-    private final List<String> articles;
+    /** The articles take so little time that the JIT compiler is still at work after the usual rounds. */
+    private static final int ARTICLE_ROUNDS_FACTOR = 8;
+
+    private final List<Article> articles;
     private final List<String> pages;
     private final int rounds;
-    private final double[] seconds;
 
-    /** The first row is the reference, and the second is the built-in model. */
-    CostTables(List<Row> rows, NewsData data, Path pageFile, boolean quick) throws IOException {
-        this.rows = rows;
-        this.articles = sample(data.raw(), ARTICLES).stream()
-                .map(raw -> raw.article().text())
-                .toList();
+    CostTables(List<Article> texts, Path pageFile, boolean quick) throws IOException {
+        this.articles = sample(texts, ARTICLES);
         this.pages = sample(
                 LabelledPage.readLines(
                         pageFile, List.of("html"), json -> json.path("html").asText()),
                 PAGES);
         this.rounds = quick ? 1 : ROUNDS;
-        this.seconds =
-                timeArticles(rows.stream().map(row -> cleaner(complete(row))).toList());
     }
 
     private static <T> List<T> sample(List<T> all, int size) {
@@ -56,15 +48,6 @@ final class CostTables {
                 .toList();
     }
 
-    /** Returns a variant's model with the other parts of the built-in model, as a user would run it. */
-    private static Model complete(Row row) {
-        Model builtIn = ParagraphClassifier.builtIn().model();
-        return row.model()
-                .withDropThreshold(row.accuracy().threshold())
-                .withSegmentModel(builtIn.segmentModel().orElseThrow())
-                .withTopicModel(builtIn.topicModel().orElseThrow());
-    }
-
     private static ArticleCleaner cleaner(Model model) {
         return ArticleCleaner.of(ParagraphClassifier.of(model));
     }
@@ -72,68 +55,32 @@ final class CostTables {
     private double[] timeArticles(List<ArticleCleaner> cleaners) {
         List<Consumer<String>> tasks = new ArrayList<>();
         cleaners.forEach(cleaner -> tasks.add(text -> cleaner.clean(text).text()));
-        return CleaningTimes.seconds(tasks, articles, rounds);
-    }
-
-    /** Compares the built-in settings with the reference. */
-    String finding() {
-        return String.format(
-                Locale.ROOT,
-                "Average precision is %.3f with the built-in settings, and %.3f with every optional part.",
-                rows.get(1).accuracy().articles().averagePrecision(),
-                rows.get(0).accuracy().articles().averagePrecision());
+        return CleaningTimes.seconds(
+                tasks, articles.stream().map(Article::text).toList(), ARTICLE_ROUNDS_FACTOR * rounds);
     }
 
     List<Table> all() {
-        Map<String, List<List<Object>>> byKind = new LinkedHashMap<>();
-        for (int i = 0; i < rows.size(); i++) {
-            byKind.computeIfAbsent(rows.get(i).kind(), kind -> new ArrayList<>())
-                    .add(cells(i));
-        }
-        String head = "Variant | Time | Average precision | Spam removed | Pages: spam F1 | Unrelated prose removed"
-                + " | Repeated titles removed | Synthetic: spam removed | Synthetic: story kept";
-        List<Table> tables = new ArrayList<>();
-        byKind.forEach((kind, cells) -> tables.add(new Table(kind, tables.isEmpty() ? method() : "", head, cells)));
-        tables.set(0, tables.get(0).withChart("Time (% of the reference), lower is better", "Time", "Variant"));
-        tables.add(otherModels());
-        tables.add(pageRules());
-        return tables;
+        return List.of(textModel(), otherModels(), pageRules());
     }
 
-    private String method() {
-        return String.format(
-                Locale.ROOT,
-                "The reference has every optional part, and each later table changes one thing in it. Other seeds show"
-                        + " how much the figures vary by chance. Time is that of cleaning %d articles on one thread,"
-                        + " relative to the reference. Each model is trained on half of the sites and scored on the"
-                        + " others, at the threshold that keeps %.1f%% of their story paragraphs. The synthetic"
-                        + " articles have scraping defects, comments and unusual story text.",
-                articles.size(),
-                100 * VariantScorer.ON_TOPIC_RECALL);
-    }
-
-    private List<Object> cells(int row) {
-        Accuracy accuracy = rows.get(row).accuracy();
-        return List.of(
-                rows.get(row).name(),
-                relative(seconds, row),
-                TableValue.formatted("%.4f", accuracy.articles().averagePrecision()),
-                percent(accuracy.articles().label(NewsData.SPAM).recall()),
-                TableValue.formatted(
-                        "%.3f", accuracy.pages().label(NewsData.SPAM).f1()),
-                percent(accuracy.unrelated()),
-                percent(accuracy.repeated()),
-                percent(accuracy.unusual().label(NewsData.SPAM).recall()),
-                TableValue.formatted("%.2f%%", 100 * accuracy.unusual().kept()));
+    private Table textModel() {
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        Map<String, ArticleCleaner> cleaners = new LinkedHashMap<>();
+        cleaners.put("all parts", cleaner(builtIn));
+        cleaners.put("recurrent layers", cleaner(new MaskedNetworks(builtIn, articles).withoutRecurrentLayers()));
+        Ablation.RULES.forEach(rule -> cleaners.put(Ablation.name(rule), cleaner(builtIn.without(rule))));
+        return timeTable(
+                "Without the recurrent layers or a rule",
+                "The time for " + articles.size()
+                        + " English articles on one thread. A masked input is still computed, so inputs"
+                        + " are not timed here; `bench network` times the encoder and the embeddings.",
+                List.copyOf(cleaners.keySet()),
+                timeArticles(List.copyOf(cleaners.values())));
     }
 
     private static TableValue relative(double[] times, int row) {
         long percent = Math.round(100 * times[row] / times[0]);
         return new TableValue(percent + "%", (double) percent, true, false);
-    }
-
-    private static TableValue percent(double fraction) {
-        return TableValue.formatted("%.1f%%", 100 * fraction);
     }
 
     private Table otherModels() {
@@ -157,8 +104,7 @@ final class CostTables {
         for (FixedRule rule : FixedRule.values()) {
             if (rule.isForMarkup()) {
                 cleaners.put(
-                        RuleAblation.name(rule),
-                        pageCleaner(MarkupModel.builtIn().without(rule)));
+                        Ablation.name(rule), pageCleaner(MarkupModel.builtIn().without(rule)));
             }
         }
         return timeTable(

@@ -9,9 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.bench.report.Table;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Reason;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.news.CrossValidation;
 import org.parasift.train.news.NewsData;
 
 /** Builds the tables of metrics and errors on labelled rows. */
@@ -61,9 +62,10 @@ final class DetailTables {
     }
 
     /** Lists the rows whose probability is furthest from their label, without their text. */
-    static Table worst(ValidationResults results) {
+    static Table worst(Map<String, List<Prediction>> sets, ParagraphClassifier classifier) {
         Map<String, Integer> ofSite = new HashMap<>();
-        List<List<Object>> rows = results.predictions().stream()
+        List<List<Object>> rows = sets.values().stream()
+                .flatMap(List::stream)
                 .sorted(Comparator.comparingDouble((Prediction prediction) -> -error(prediction))
                         .thenComparing(
                                 prediction -> prediction.example().article().id())
@@ -78,7 +80,7 @@ final class DetailTables {
                             row.site(),
                             NewsData.isSpam(row) ? row.kind() : row.label(),
                             prediction.probabilities().get(1),
-                            reasons(results.heldOut(), row));
+                            reasons(classifier, row));
                 })
                 .toList();
         return new Table(
@@ -92,12 +94,17 @@ final class DetailTables {
         return prediction.probabilities().get(NewsData.isSpam(prediction.example()) ? 0 : 1);
     }
 
-    private static String reasons(CrossValidation models, Example row) {
-        return models.classifierFor(row).explain(row.article(), row.paragraph()).strongest(REASONS + 1).stream()
+    /** Sums the terms by family, because the name of a single term may quote the text. */
+    private static String reasons(ParagraphClassifier classifier, Example row) {
+        return classifier.explain(row.article(), row.paragraph()).reasons().stream()
                 .filter(reason -> !reason.feature().equals("bias"))
+                .collect(Collectors.toMap(
+                        reason -> reason.feature().split(":", 2)[0], Reason::contribution, Double::sum, TreeMap::new))
+                .entrySet()
+                .stream()
+                .sorted(Comparator.comparingDouble(family -> -Math.abs(family.getValue())))
                 .limit(REASONS)
-                .map(reason -> String.format(
-                        Locale.ROOT, "%s=%.3g %+.2f", reason.feature(), reason.value(), reason.contribution()))
+                .map(family -> String.format(Locale.ROOT, "%s %+.2f", family.getKey(), family.getValue()))
                 .collect(Collectors.joining(", "));
     }
 }

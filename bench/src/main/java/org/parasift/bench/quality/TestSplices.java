@@ -17,18 +17,18 @@ import org.parasift.train.news.internal.measures.SplicedArticle;
 
 /**
  * Makes test articles with known foreign parts, other than those that models are trained with: other donors, places and
- * decorations. Only what was put in counts; the host's own paragraphs are context. Deterministic: the same pools and
+ * decorations. Only what was put in counts; the host's own paragraphs are context. Deterministic: the same pool and
  * seed give the same articles.
  */
 enum TestSplices {
     /**
-     * Everything at once in each article: prose of labelled articles at any place, a tail of headlines that nobody has
+     * Everything at once in each article: prose of other articles at any place, a tail of headlines that nobody has
      * seen, the title again below itself or at the end.
      */
     LAYERED(
             "B",
-            "all kinds at once in each article; one to three paragraphs of prose from articles-other and one from another"
-                    + " site's article of articles-dev at any place, three to eight held-out headlines behind the end, the"
+            "all kinds at once in each article; one to three paragraphs of prose on another topic and one from another"
+                    + " site's article on geopolitics at any place, three to eight held-out headlines behind the end, the"
                     + " title first and again"),
 
     /**
@@ -37,9 +37,9 @@ enum TestSplices {
      */
     SINGLE(
             "C",
-            "one kind an article; the first one to four paragraphs of an unlabelled article on another topic, or one or"
+            "one kind an article; the first one to four paragraphs of an article on another topic, or one or"
                     + " two from the middle of one on geopolitics, inside the body; a decorated list of three to seven titles"
-                    + " of unlabelled articles behind the end; the title first and again anywhere, as it is, in capitals or"
+                    + " of other articles behind the end; the title first and again anywhere, as it is, in capitals or"
                     + " with the site’s name");
 
     private static final List<String> DECORATIONS = List.of("%s", "» %s", "%s (video)", "%s — 3 hours ago");
@@ -89,9 +89,9 @@ enum TestSplices {
         return byKind;
     }
 
-    /** The rows of all articles that it makes of a fold's pools, host by host; those that do not count among them. */
-    List<Example> make(HeldOutPools pools, long seed) {
-        return this == LAYERED ? layered(pools.labelled(), seed) : single(pools.unlabelled(), seed);
+    /** The rows of all articles that it makes of a pool, host by host; those that do not count among them. */
+    List<Example> make(SplicingPool pool, long seed) {
+        return this == LAYERED ? layered(pool, seed) : single(pool, seed);
     }
 
     private static List<Example> layered(SplicingPool pool, long seed) {

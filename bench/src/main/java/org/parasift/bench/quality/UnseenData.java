@@ -10,12 +10,11 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sketches;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.news.NewsData;
 
 /**
- * Scores the final model on data that is never trained on.
+ * Scores the built-in model on the seeds and on pages, which are never trained on.
  *
  * @param classifier the model, with calibration and thresholds
  * @param seed the random seed for the bootstrap
@@ -23,30 +22,27 @@ import org.parasift.train.news.NewsData;
 record UnseenData(ParagraphClassifier classifier, long seed) {
     private static final int MAX_NAMES = 20;
 
-    /** Counts the correct decisions on the seeds, for this model and the built-in one. */
-    Table seeds(Corpus seeds) {
-        List<List<Object>> rows = new ArrayList<>();
-        for (boolean builtIn : List.of(true, false)) {
-            ParagraphClassifier asked = builtIn ? ParagraphClassifier.builtIn() : classifier;
-            List<Example> wrong = seeds.counted().stream()
-                    .filter(row -> NewsData.isSpam(row) != isDropped(asked, row))
-                    .toList();
-            int spam = (int) seeds.counted().stream().filter(NewsData::isSpam).count();
-            int rest = seeds.counted().size() - spam;
-            int missed = (int) wrong.stream().filter(NewsData::isSpam).count();
-            int dropped = spam - missed;
-            int kept = rest - (wrong.size() - missed);
-            String who = builtIn ? "built-in" : "trained in this run";
-            String errors = wrong.stream()
-                    .map(row -> row.article().id() + " " + row.paragraph() + " " + row.kind())
-                    .collect(Collectors.joining("; "));
-            rows.add(List.of(who, kept + " of " + rest, dropped + " of " + spam, errors));
-        }
+    /** Counts the correct decisions on the seeds, with the topic filter. */
+    static Table seeds(Corpus seeds) {
+        ParagraphClassifier asked = ParagraphClassifier.builtIn();
+        List<Example> wrong = seeds.counted().stream()
+                .filter(row -> NewsData.isSpam(row) != isDropped(asked, row))
+                .toList();
+        int spam = (int) seeds.counted().stream().filter(NewsData::isSpam).count();
+        int rest = seeds.counted().size() - spam;
+        int missed = (int) wrong.stream().filter(NewsData::isSpam).count();
+        int dropped = spam - missed;
+        int kept = rest - (wrong.size() - missed);
+
+        String errors = wrong.stream()
+                .map(row -> row.article().id() + " " + row.paragraph() + " " + row.kind())
+                .collect(Collectors.joining("; "));
+        List<Object> cells = List.of("built-in", kept + " of " + rest, dropped + " of " + spam, errors);
         return new Table(
                 "Seeds",
-                "The seeds are not trained on, but the recipe was developed with them in view.",
+                "The seeds are not trained on, but the model was developed with them in view.",
                 "Model | On-topic kept | Spam dropped | Errors",
-                rows);
+                List.of(cells));
     }
 
     private static boolean isDropped(ParagraphClassifier asked, Example row) {
@@ -54,8 +50,8 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
     }
 
     /** Compares the model with the baselines on pages from other collections, excluding near-duplicates of training data. */
-    Table pages(Corpus pages, Sketches known) {
-        Set<String> copies = new HashSet<>(known.copies(pages.articles()));
+    Table pages(Corpus pages) {
+        Set<String> copies = new HashSet<>(Evaluation.leaked(classifier, pages));
         List<Example> unseen = pages.counted().stream()
                 .filter(row -> !copies.contains(row.article().id()))
                 .toList();

@@ -20,17 +20,17 @@ class TestSplicesTest {
     @ParameterizedTest
     @EnumSource
     void theSameSeedGivesTheSameArticlesAndAnotherSeedOthers(TestSplices splices) {
-        assertThat(splices.make(pools(), 1)).isEqualTo(splices.make(pools(), 1));
-        assertThat(splices.make(pools(), 1)).isNotEqualTo(splices.make(pools(), 2));
+        assertThat(splices.make(pool(), 1)).isEqualTo(splices.make(pool(), 1));
+        assertThat(splices.make(pool(), 1)).isNotEqualTo(splices.make(pool(), 2));
     }
 
     @ParameterizedTest
     @EnumSource
     void labelsAreTrue(TestSplices splices) {
-        HeldOutPools pools = pools();
+        SplicingPool pool = pool();
         Set<String> kinds = new HashSet<>();
         for (long seed = 0; seed < 20; seed++) {
-            for (Example row : splices.make(pools, seed)) {
+            for (Example row : splices.make(pool, seed)) {
                 kinds.add(row.kind());
                 String host = row.article().id().replaceFirst("^.*(host-\\d+)$", "$1");
                 String text = row.text();
@@ -49,11 +49,9 @@ class TestSplicesTest {
                         assertThat(row.article().text(0)).isEqualTo("Title of " + host);
                         assertThat(row.paragraph()).isPositive();
                     }
-                    case TestSplices.UNRELATED -> assertThat(text).containsPattern("^(other|raw-other)-\\d+ ");
+                    case TestSplices.UNRELATED -> assertThat(text).containsPattern("^other-\\d+ ");
                     case TestSplices.GEOPOLITICAL ->
-                        assertThat(text)
-                                .containsPattern("^(host|raw-alike)-\\d+ ")
-                                .doesNotStartWith(host + " ");
+                        assertThat(text).containsPattern("^host-\\d+ ").doesNotStartWith(host + " ");
                     case TestSplices.TAIL -> assertThat(text).doesNotContain(host);
                     default -> throw new AssertionError(row.kind());
                 }
@@ -70,7 +68,7 @@ class TestSplicesTest {
     @ParameterizedTest
     @EnumSource
     void tailsAreBehindTheEnd(TestSplices splices) {
-        for (Example row : splices.make(pools(), 3)) {
+        for (Example row : splices.make(pool(), 3)) {
             if (row.kind().equals(TestSplices.TAIL)) {
                 List<String> after = IntStream.range(
                                 row.paragraph(), row.article().paragraphs().size())
@@ -87,7 +85,7 @@ class TestSplicesTest {
                 article("host-7", "site-7", 7, ""),
                 new SplicingArticle("host-8", "s", 8, "Plain", List.of("PLAIN"), List.of(0)));
         for (TestSplices splices : TestSplices.values()) {
-            List<Example> rows = splices.make(pools(hosts), 1);
+            List<Example> rows = splices.make(pool(hosts), 1);
             assertThat(rows).isNotEmpty();
             assertThat(rows)
                     .noneMatch(row ->
@@ -106,19 +104,17 @@ class TestSplicesTest {
                 .isTrue();
     }
 
-    private static HeldOutPools pools() {
-        return pools(articles("host", 0));
+    private static SplicingPool pool() {
+        return pool(articles("host", 0));
     }
 
-    private static HeldOutPools pools(List<SplicingArticle> hosts) {
+    private static SplicingPool pool(List<SplicingArticle> hosts) {
         List<String> headlines = List.of(
                 "Ten cats who know better",
                 "Five ways to peel a pear",
                 "Rain to fall on Monday",
                 "Band plays one more song");
-        return new HeldOutPools(
-                new SplicingPool(hosts, articles("host", 0), articles("other", 10), headlines),
-                new SplicingPool(hosts, articles("raw-alike", 20), articles("raw-other", 30), headlines));
+        return new SplicingPool(hosts, articles("host", 0), articles("other", 10), headlines);
     }
 
     private static List<SplicingArticle> articles(String name, int number) {

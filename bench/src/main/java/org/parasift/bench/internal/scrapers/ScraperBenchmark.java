@@ -20,6 +20,7 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Baselines;
+import org.parasift.train.news.internal.development.ComparedModel;
 import org.parasift.train.news.internal.measures.Retention;
 import org.parasift.train.news.internal.measures.ScraperCorpus;
 import org.parasift.train.news.internal.measures.ScraperCorpus.Page;
@@ -52,6 +53,14 @@ public final class ScraperBenchmark {
                     + " word 4-grams of its page's body)");
         }
         return ScraperReport.of(corpus, scores);
+    }
+
+    /** Scores all texts with one model, and marks the results if its manifest lists the files as training data. */
+    public static ScoreReport reportOf(Model model, ScraperCorpus corpus) {
+        ScoreReport report = new ScraperBenchmark(site -> model).report(corpus);
+        return ComparedModel.listsAnyOf(model.manifest(), corpus.hashes())
+                ? ScraperReport.asTrainingScores(report)
+                : report;
     }
 
     /** Sites that share a model share its cleaner. */

@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.bench.internal.scrapers.TextScore.Relevance;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
+import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.JsonWriter;
@@ -76,6 +78,18 @@ class ScraperBenchmarkTest {
         assertThat(report.tables().get(2).markdown())
                 .endsWith("|\n| b | x | de | 100 | 10.0 |\n| a | y | en | 1,000 | 50.0 |\n");
         assertThat(report.tables().get(3).markdown()).endsWith("|---|---|\n| a | y |\n");
+    }
+
+    @Test
+    void marksTheScoresOfAModelThatWasTrainedOnThePages() throws IOException {
+        ScraperCorpus corpus = corpus(text("a", "lines", STORY + PROMPTS));
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        assertThat(ScraperBenchmark.reportOf(builtIn, corpus).finding()).doesNotContain("training scores");
+
+        Model trained = builtIn.withManifest(Map.of("data.sha256.pages.jsonl", "0"));
+        ScoreReport report = ScraperBenchmark.reportOf(trained, corpus);
+        assertThat(report.finding()).contains("training scores");
+        assertThat(report.tables()).isNotEmpty().allMatch(table -> table.text().contains("training scores"));
     }
 
     @Test

@@ -89,7 +89,8 @@ public final class ComparedModel {
                 || (kind == Kind.TEXT && listsAnyOf(MarkupModel.builtIn().manifest(), hashes));
     }
 
-    private static boolean listsAnyOf(Map<String, String> manifest, Map<String, String> hashes) {
+    /** Returns whether any manifest lists one of these files, by its hash or its name. */
+    public static boolean listsAnyOf(Map<String, String> manifest, Map<String, String> hashes) {
         return manifest.entrySet().stream()
                 .filter(entry -> entry.getKey().contains("sha256"))
                 .anyMatch(entry -> hashes.containsValue(entry.getValue())
