@@ -15,9 +15,8 @@ import java.util.stream.Stream;
 
 /** Writes a tiny synthetic version of every file that {@code train --shipped} reads. None is compressed. */
 final class BuiltInTrainingFiles {
-    /** Settings with which all stages finish within seconds. */
-    static final String SMALL_SETTINGS = """
-            network.epochs = 0
+    /** Settings with which both stages of a tree model finish within seconds. */
+    static final String SMALL_TREES = """
             folds = 2
             word-vectors.vector-size = 8
             word-vectors.contrastive.epochs = 1
@@ -37,14 +36,9 @@ final class BuiltInTrainingFiles {
             second-stage.damage.count = 20
             second-stage.boilerplate.rounds = 15
             second-stage.unrelated.rounds = 5
-            other-languages.first.rounds = 5
-            other-languages.second.rounds = 5
-            other-languages.english.synthetic-count = 10
-            segments.joins.rounds = 5
-            segments.pieces.rounds = 5
             """;
 
-    /** Settings for a tiny network, in place of the trees. */
+    /** Settings for a tiny network. */
     static final String SMALL_NETWORK = """
             network.epochs = 6
             network.folds = 2

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.FixedRule;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
@@ -26,6 +28,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.text.Article;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.BuiltInTraining;
 
 /** Tests {@code train --shipped} with its settings and cache, on tiny synthetic data. All tests share one warm cache. */
 @Tag("slow")
@@ -40,7 +43,6 @@ class RetrainingTest {
 
     @BeforeAll
     static void trainOnce() throws IOException {
-        assumeXGBoost();
         writeFiles(shared);
         first = train(shared, shared.resolve("first.psm"), "", "--cache", cache());
         assertThat(first.code()).as(first.err()).isZero();
@@ -58,7 +60,7 @@ class RetrainingTest {
     /** Trains on the files of a project folder, with the small settings and one more line. */
     private static Run train(Path root, Path model, String setting, Object... options) throws IOException {
         Path settings = model.resolveSibling("experiment.properties");
-        Files.writeString(settings, setting + "\n" + BuiltInTrainingFiles.SMALL_SETTINGS);
+        Files.writeString(settings, setting + "\n" + BuiltInTrainingFiles.SMALL_NETWORK);
         List<Object> arguments = new ArrayList<>(List.of("train", "--shipped", root.resolve("data"), "-o", model));
         arguments.addAll(List.of("--settings", settings));
         arguments.addAll(List.of(options));
@@ -79,16 +81,17 @@ class RetrainingTest {
     @Test
     @Tag("ci")
     void allStagesTogetherGiveAWorkingModel() throws IOException {
-        assertThat(computed(first))
-                .isEqualTo(
-                        "topic model, language identifier, data, other languages, word vectors, first stage, second stage, calibration, segments");
+        assertThat(computed(first)).isEqualTo("topic model, language identifier, network");
+        assertThat(first.err())
+                .contains("held-out sites, english articles: spam F1")
+                .doesNotContain("these settings");
         Model model = ModelFile.read(shared.resolve("first.psm"));
-        assertThat(model.secondTrees().orElseThrow().size()).isEqualTo(15 + 5);
-        assertThat(model.otherLanguages()).isPresent();
-        assertThat(model.segmentModel()).isPresent();
+        assertThat(model.trees()).isEmpty();
         assertThat(model.judgesSubject()).isTrue();
-        assertThat(model.omittedRules()).containsExactly(FixedRule.LONG_PARAGRAPH, FixedRule.SINGLE_LINE);
+        assertCleans(model);
+    }
 
+    private static void assertCleans(Model model) {
         List<Verdict> verdicts =
                 ParagraphClassifier.of(model).classify(Article.of("new", BuiltInTrainingFiles.unseenArticle()));
         assertThat(verdicts.subList(0, 9)).map(Verdict::label).containsOnly("on-topic");
@@ -96,10 +99,32 @@ class RetrainingTest {
     }
 
     @Test
+    @Tag("ci")
+    void theSegmenterIsRetrainedOnRequest() throws IOException {
+        assumeXGBoost();
+        String setting = "segments.retrain = true\nfolds = 2\nsegments.joins.rounds = 5";
+        assertRepeats(setting, "segments, network");
+        assertCleans(ModelFile.read(output()));
+        assertThat(computed(train(shared, output(), setting, "--cache", cache())))
+                .isEmpty();
+    }
+
+    @Test
+    @Tag("ci")
+    void settingsWithoutEffectGetAWarningAndRepeatNothing() throws IOException {
+        String setting = "omitted-rules =\nfirst-stage.boilerplate.depth = 2\nsegments.joins.rounds = 3";
+        Run run = train(shared, output(), setting, "--cache", cache());
+        assertThat(computed(run)).isEmpty();
+        assertThat(run.err())
+                .containsPattern("no longer apply.*: omitted-rules, first-stage.boilerplate.depth")
+                .contains("only with segments.retrain = true: segments.joins.rounds");
+    }
+
+    @Test
     void inspectShowsTheEffectiveSettings() {
         assertThat(Run.in(shared, "", "inspect", shared.resolve("first.psm")).out())
-                .contains("  settings.folds = 2\n", "  settings.omitted-rules = long-paragraph, single-line\n")
-                .doesNotContain("settings.markup.");
+                .contains("  settings.network.folds = 2\n")
+                .doesNotContain("settings.markup.", "settings.text-scores.");
     }
 
     @Test
@@ -112,23 +137,10 @@ class RetrainingTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topic.words.cost = 2                 | topic model
-            language-id.characters.cost = 2      | language identifier, segments
-            second-stage.boilerplate.lambda = 1  | second stage, calibration, segments
+            language-id.characters.cost = 2      | language identifier, network
+            calibration.review-threshold = 0.1   | network
             """)
     void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
-        assertRepeats(setting, stages);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            omitted-rules = story-sentence       | segments
-            segments.sentence-margin = -1        | segments
-            other-languages.offset = 0           | other languages, segments
-            calibration.review-threshold = 0.1   | calibration, segments
-            text-scores.spam-weight = 1          | first stage, second stage, calibration, segments
-            word-vectors.window-size = 3         | word vectors, first stage, second stage, calibration, segments
-            """)
-    void theSameHoldsForTheOtherSections(String setting, String stages) throws IOException {
         assertRepeats(setting, stages);
     }
 
@@ -145,30 +157,21 @@ class RetrainingTest {
                 .isNotNegative();
     }
 
-    /** The first change trains on cached word vectors, and the second on a cached first stage. */
-    @ParameterizedTest
-    @CsvSource({"first-stage.boilerplate.depth = 2", "second-stage.boilerplate.depth = 2"})
-    void aPartlyCachedRunEqualsAnUncachedOne(String setting) throws IOException {
+    @Test
+    void aPartlyCachedRunEqualsAnUncachedOne() throws IOException {
+        String setting = "network.lambda = 0.1";
         Path uncached = folder.resolve("uncached.psm");
-        assertThat(train(shared, output(), setting, "--cache", cache()).err())
-                .containsPattern("(vectors|stage): cached");
+        assertThat(computed(train(shared, output(), setting, "--cache", cache())))
+                .isEqualTo("network");
         assertThat(computed(train(shared, uncached, setting))).isEqualTo(computed(first));
         assertThat(output()).hasSameBinaryContentAs(uncached);
     }
 
     @Test
-    void theSeedOptionOverridesTheFileAndRepeatsAllButReading() throws IOException {
+    void theSeedOptionOverridesTheFileAndRepeatsEverything() throws IOException {
         assertThat(computed(train(shared, output(), "seed = 2", "--seed", 3, "--cache", cache())))
-                .isEqualTo(computed(first).replace("data, ", ""));
+                .isEqualTo(computed(first));
         assertThat(ModelFile.read(output()).manifest()).containsEntry("settings.seed", "3");
-    }
-
-    @Test
-    void changedTopicLabelsDoNotRepeatTheParagraphModel() throws IOException {
-        writeFiles(folder);
-        Files.writeString(folder.resolve("train/labels/topics.csv"), "article,subject\npool1,other\n");
-        assertThat(computed(train(folder, output(), "", "--cache", cache())))
-                .isEqualTo("topic model, language identifier, data");
     }
 
     @Test
@@ -230,6 +233,7 @@ class RetrainingTest {
 
     @Test
     void trainMarkupUsesAndRecordsItsSettings() throws IOException {
+        assumeXGBoost();
         Path settings = Files.writeString(folder.resolve("markup.properties"), "markup.second.rounds = 3\nseed = 5\n");
         Path pages = shared.resolve("data/html/html-dev.jsonl.xz");
         Run run = Run.in(folder, "", "train-markup", pages, "--settings", settings, "-o", output());
@@ -241,5 +245,30 @@ class RetrainingTest {
                     .containsEntry("seed", "5");
             assertThat(manifest.get("second stage")).contains("rounds=3,");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"network.depth = 5", "network.embedding-size = 24", "network.state-size = 514"})
+    void aSizeThatNoModelCanHaveIsRefusedAtOnce(String setting) throws IOException {
+        Path settings = Files.writeString(shared.resolve("bad.properties"), setting);
+        Run run = Run.in(shared, "", "train", "--shipped", shared.resolve("data"), "--settings", settings);
+        assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err()).contains("bad.properties:1: network.").hasLineCount(1);
+    }
+
+    @Test
+    void eachSiteHasAModelThatHasNotSeenIt() throws IOException {
+        Path settings = Files.writeString(shared.resolve("folds.properties"), BuiltInTrainingFiles.SMALL_NETWORK);
+        Function<String, Model> models = BuiltInTraining.heldOutModels(
+                shared.resolve("data"),
+                shared.resolve("train/labels"),
+                Settings.read(settings),
+                Optional.of(shared.resolve("cache")),
+                line -> {});
+        List<Model> distinct = List.of("a.org", "b.org", "c.org", "d.org", "e.org", "f.org").stream()
+                .map(models)
+                .distinct()
+                .toList();
+        assertThat(distinct).hasSize(2).allSatisfy(RetrainingTest::assertCleans);
     }
 }

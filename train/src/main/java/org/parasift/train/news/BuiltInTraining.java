@@ -18,13 +18,17 @@ import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.settings.VariantTrainer;
 
 /**
- * Trains the built-in model. Cross-validation by site provides the training rows of the second stage and the predictions from which
- * calibration and thresholds are learned. The same data, settings and seed give the same model at any thread count.
+ * Trains the built-in model. The same data, settings and seed give the same model at any thread count.
  *
  * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
  */
 public final class BuiltInTraining {
-    /** The manifest key under which the models of {@link #models} record their {@link #fingerprint}. */
+    /**
+     * The manifest key under which the models of {@link #models} record their {@link #fingerprint}.
+     *
+     * @deprecated Only tree models have a fingerprint. {@link Model#manifest} lists the data and settings of the built-in model.
+     */
+    @Deprecated(since = "0.6.0")
     public static final String FINGERPRINT = "bench.madeFrom";
 
     /** The system property that names the cache folder if the caller names none. */
@@ -38,7 +42,9 @@ public final class BuiltInTraining {
      * @param model the model fitted on all data
      * @param heldOut calibrated predictions for labelled rows, each from a model trained without the row's site
      * @param scores metrics over the articles that were not selected for their content
+     * @deprecated Use {@link #run(Path, LabelFiles, long, Consumer)} for the built-in model, or {@link NewsPreset} for trees.
      */
+    @Deprecated(since = "0.6.0")
     public record Result(Model model, List<Prediction> heldOut, Scores scores) {
         public Result {
             heldOut = List.copyOf(heldOut);
@@ -46,8 +52,8 @@ public final class BuiltInTraining {
     }
 
     /**
-     * Trains the built-in model with the default settings on a {@link NewsDataReader} folder. Its metrics on the {@link
-     * HeldOutSets} go to the manifest and to {@code progress}, as does a warning for each file that differs from the
+     * Trains the built-in model with the default settings on a {@link NewsDataReader} folder. Its metrics on held-out
+     * sites go to the manifest and to {@code progress}, as does a warning for each file that differs from the
      * built-in model's. The system property {@code parasift.foldModels} may name a folder in which stages are cached.
      *
      * @throws IOException if training files are missing; the message names all of them
@@ -72,7 +78,7 @@ public final class BuiltInTraining {
 
     /**
      * Trains as {@link #run(Path, Path, Settings, Optional, Consumer) run} does, and returns a function from a site to a
-     * model that has not seen it. Only the topic model, the language identifier and the joiner have. Internal to Parasift.
+     * model that has not seen it. Only the topic model, the language identifier and the segmenter have. Internal to Parasift.
      */
     public static Function<String, Model> heldOutModels(
             Path folder, Path labelFolder, Settings settings, Optional<Path> cacheFolder, Consumer<String> progress)
@@ -89,15 +95,19 @@ public final class BuiltInTraining {
             Optional<Path> cacheFolder,
             Consumer<String> progress)
             throws IOException {
-        TrainingFiles files = TrainingFiles.check(
-                folder, labelFolder, labels.paragraphs(), settings.integer("network.epochs") > 0, progress);
+        TrainingFiles files = TrainingFiles.check(folder, labelFolder, labels.paragraphs(), progress);
         Optional<Path> property =
                 Optional.ofNullable(System.getProperty(FOLD_MODELS)).map(Path::of);
         StageCache cache = StageCache.in(cacheFolder.or(() -> property), progress);
-        return new BuiltInStages(files, labels, settings, cache, progress);
+        return new BuiltInStages(files, labels, settings.withoutTreeModels(), cache, progress);
     }
 
-    /** Trains a model with other data or settings, fitting up to {@code threads} folds in parallel. */
+    /**
+     * Trains a tree model with other data or settings, fitting up to {@code threads} folds in parallel.
+     *
+     * @deprecated Use {@link #run(Path, LabelFiles, long, Consumer)} for the built-in model, or {@link NewsPreset} for trees.
+     */
+    @Deprecated(since = "0.6.0")
     public static Result run(NewsData data, NewsSettings settings, long seed, int threads, Consumer<String> progress) {
         NewsFolds folds = NewsFolds.bySite(data, Settings.defaults().integer("folds"), seed);
         List<Model> models = models(folds, settings, seed, threads, progress);
@@ -112,7 +122,12 @@ public final class BuiltInTraining {
         return new Result(model, decisions.calibrate(bySite.predictions()), scores);
     }
 
-    /** Trains both stages, and returns uncalibrated models: one per fold by site, then one fitted on all data. */
+    /**
+     * Trains both stages, and returns uncalibrated models: one per fold by site, then one fitted on all data.
+     *
+     * @deprecated Use {@link #run(Path, LabelFiles, long, Consumer)} for the built-in model, or {@link NewsPreset} for trees.
+     */
+    @Deprecated(since = "0.6.0")
     public static List<Model> models(
             NewsFolds folds, NewsSettings settings, long seed, int threads, Consumer<String> progress) {
         try {
@@ -125,7 +140,10 @@ public final class BuiltInTraining {
     /**
      * Trains both stages, or takes them from a cache that {@code train --shipped} can share. The folds must have been made with
      * {@code seed}.
+     *
+     * @deprecated Use {@link #run(Path, LabelFiles, long, Consumer)} for the built-in model, or {@link NewsPreset} for trees.
      */
+    @Deprecated(since = "0.6.0")
     public static List<Model> models(
             NewsFolds folds,
             NewsSettings settings,
@@ -144,14 +162,26 @@ public final class BuiltInTraining {
     }
 
     /**
-     * Returns a trainer for variants of the {@code reference} settings, which must omit no feature family. Internal to
-     * Parasift.
+     * Returns a trainer of tree models on fixed folds. It ignores {@code reference}. Internal to Parasift.
+     *
+     * @deprecated Use {@link #run(Path, LabelFiles, long, Consumer)} for the built-in model, or {@link NewsPreset} for trees.
      */
+    @Deprecated(since = "0.6.0")
     public static VariantTrainer variants(NewsFolds folds, Settings reference, StageCache cache) {
-        return new VariantTraining(folds, reference, cache)::models;
+        Map<String, String> dataKey = DataKey.of(folds.data());
+        return settings -> new ParagraphStages(
+                        folds, dataKey, NewsSettings.builtIn(settings), settings, cache, 1, message -> {})
+                .secondStage()
+                .subList(0, folds.folds());
     }
 
-    /** Returns a text that differs if the data, settings, number of folds or seed differ. */
+    /**
+     * Returns a text that differs if the data, settings, number of folds or seed differ.
+     *
+     * @deprecated Only tree models have a fingerprint. {@link Model#manifest} lists the data and settings of the built-in model.
+     */
+    @Deprecated(since = "0.6.0")
+    @SuppressWarnings("InlineMeSuggester") // there is no equivalent call
     public static String fingerprint(NewsFolds folds, NewsSettings settings, long seed) {
         return folds.data().hashes() + "\n" + settings + "\n" + folds.folds() + " folds, seed " + seed;
     }

@@ -2,7 +2,6 @@ package org.parasift.train.news;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -12,7 +11,6 @@ import org.parasift.classify.Calibration;
 import org.parasift.classify.Model;
 import org.parasift.classify.Trees;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.internal.settings.Settings;
@@ -26,11 +24,10 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
 /**
  * Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site.
  *
- * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
+ * @deprecated The built-in model no longer has trees. Use {@link BuiltInTraining} to train it, or {@link NewsPreset} for trees.
  */
+@Deprecated(since = "0.6.0")
 public final class ContextTraining {
-    /** The kinds of spam that are spam in any article. */
-    private static final Set<String> SITE_LINES = Set.of("promo", "furniture");
 
     /** A base score so low that its output is never the greatest. */
     private static final double NEVER = -1000;
@@ -77,16 +74,6 @@ public final class ContextTraining {
                     return table;
                 })
                 .toList();
-    }
-
-    /** Shares the rows of another instance, for other settings of the trees. */
-    ContextTraining(ContextTraining other, Settings settings) {
-        this.folds = other.folds;
-        this.first = other.first;
-        this.settings = settings;
-        this.seed = settings.seed();
-        this.columns = other.columns;
-        this.tables = other.tables;
     }
 
     private record Fitted(Trees siteSpam, Trees foreignProse) {}
@@ -171,7 +158,7 @@ public final class ContextTraining {
 
         int layouts = settings.integer("second-stage.layout-count");
         double layoutWeight = settings.number("second-stage.layout-weight");
-        table.add(SyntheticLayouts.make(layoutSources(pool, held), layouts, own), row -> layoutWeight);
+        table.add(SyntheticLayouts.make(pool.layoutSources(held), layouts, own), row -> layoutWeight);
 
         NewsData withTitles = all.with(held.labelled(), held.pages(), all.raw(), titles);
         int damaged = settings.integer("second-stage.damage.count");
@@ -183,22 +170,5 @@ public final class ContextTraining {
         table.addPages(
                 SyntheticPages.make(withTitles.withoutWebPages().sourceTexts(), pages, own),
                 settings.number("second-stage.page-weight"));
-    }
-
-    static SyntheticLayouts.Sources layoutSources(SplicingPool pool, NewsData data) {
-        List<String> siteLines = data.rows().stream()
-                .filter(row -> row.sure() == Sure.YES && SITE_LINES.contains(row.kind()))
-                .map(Example::text)
-                .distinct()
-                .toList();
-        return new SyntheticLayouts.Sources(
-                stories(pool.hosts()), stories(pool.alike()), stories(pool.others()), pool.titles(), siteLines);
-    }
-
-    private static List<SyntheticLayouts.Story> stories(List<SplicingArticle> articles) {
-        return articles.stream()
-                .map(one -> new SyntheticLayouts.Story(
-                        one.site(), one.title(), one.beginning(one.paragraphs().size())))
-                .toList();
     }
 }

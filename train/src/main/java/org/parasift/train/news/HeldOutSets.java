@@ -24,10 +24,11 @@ import org.parasift.train.news.internal.builtin.SyntheticDamage;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /**
- * The named sets of rows on which the built-in model's metrics are reported. None was selected for its content.
+ * The named sets of rows on which the metrics of the built-in tree model were reported. None was selected for its content.
  *
- * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
+ * @deprecated Use {@link Evaluation} on articles that the model was not trained on.
  */
+@Deprecated(since = "0.6.0")
 public record HeldOutSets(Map<String, List<Example>> sets) {
     private static final int UNUSUAL = 400;
 

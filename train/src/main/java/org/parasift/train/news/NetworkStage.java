@@ -7,8 +7,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.data.TrainingFiles;
@@ -19,7 +17,7 @@ import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.network.NetworkData;
 import org.parasift.train.news.internal.network.NetworkTraining;
 
-/** Runs {@link Stage#NETWORK}. The line repair is that of the built-in model, because training it requires the trees. */
+/** Runs {@link Stage#NETWORK}. */
 final class NetworkStage {
     private final TrainingFiles files;
     private final LabelFiles labels;
@@ -27,26 +25,24 @@ final class NetworkStage {
     private final StageCache cache;
     private final Consumer<String> progress;
 
-    /** An otherwise empty model with the language identifier and the line repair. */
+    /** An otherwise empty model with the language identifier and the segmenter. */
     private final Model parts;
 
     private record Texts(NetworkData data, Map<String, String> manifest) {}
 
-    /** Prepares the stage, given an otherwise empty model with the language identifier. */
     NetworkStage(
             TrainingFiles files,
             LabelFiles labels,
             Settings settings,
             StageCache cache,
-            Model identifier,
+            Model parts,
             Consumer<String> progress) {
         this.files = files;
         this.labels = labels;
         this.settings = settings;
         this.cache = cache;
         this.progress = progress;
-        this.parts = identifier.withSegmentModel(
-                ParagraphClassifier.builtIn().model().segmentModel().orElseThrow());
+        this.parts = parts;
     }
 
     /** Returns the calibrated model, without a topic model. */
@@ -78,7 +74,7 @@ final class NetworkStage {
     private Map<String, String> key(String result) throws IOException {
         Map<String, String> key = new TreeMap<>(files.hashes());
         key.put("result", result);
-        key.put("parts", Hashes.sha256(StageCodecs.MODEL.encode(parts).get(0)));
+        key.put("parts", StageCodecs.hash(parts));
         return key;
     }
 

@@ -43,10 +43,7 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
 
     /** Learns from uncalibrated held-out predictions for rows of both labels. */
     public static NewsDecisions of(List<Prediction> heldOut) {
-        return of(heldOut, Settings.defaults());
-    }
-
-    private static NewsDecisions of(List<Prediction> heldOut, Settings settings) {
+        Settings settings = Settings.defaults();
         Calibration.Platt calibration = calibration(heldOut);
         List<Prediction> calibrated =
                 heldOut.stream().map(row -> calibrated(row, calibration)).toList();
@@ -69,14 +66,16 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
         return PlattScaling.fit(margin, truth);
     }
 
-    /** Learns the built-in model's calibration and thresholds from cross-validation by site, without a topic filter. */
+    /**
+     * Learns a tree model's calibration and thresholds from cross-validation by site, without a topic filter.
+     *
+     * @deprecated The built-in model no longer has trees. Use {@link #of(CrossValidation)}.
+     */
+    @Deprecated(since = "0.6.0")
     public static NewsDecisions ofBuiltIn(CrossValidation heldOut) {
-        return ofBuiltIn(heldOut, Settings.defaults());
-    }
-
-    static NewsDecisions ofBuiltIn(CrossValidation heldOut, Settings settings) {
+        Settings settings = Settings.defaults();
         List<Prediction> rows = unselected(heldOut);
-        NewsDecisions usual = of(rows, settings);
+        NewsDecisions usual = of(rows);
         double recall = settings.number("calibration.target-recall");
         double drop = Scores.thresholdKeeping(NewsData.LABELS, usual.calibrate(rows), recall);
         double rounded = Math.ceil(Math.max(drop, usual.policy.drop()) * 10_000) / 10_000;

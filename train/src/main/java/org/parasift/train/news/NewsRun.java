@@ -9,7 +9,7 @@ import org.parasift.train.eval.Scores;
 /**
  * Trains, calibrates and cross-validates a news model.
  *
- * @deprecated Use {@link BuiltInTraining}.
+ * @deprecated Use {@link NewsPreset}.
  */
 @Deprecated(since = "0.4.0")
 public final class NewsRun {

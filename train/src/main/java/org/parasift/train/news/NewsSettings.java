@@ -27,8 +27,7 @@ import org.parasift.train.fit.TreeSpec;
 import org.parasift.train.internal.settings.Settings;
 
 /**
- * The hyperparameters of a news model's first stage. The defaults come from the settings file of the built-in
- * model, which {@code parasift train --print-settings} prints.
+ * The hyperparameters of a tree model's first stage. The defaults come from the resource {@code trees.properties}.
  *
  * @param trees the boosting parameters for the boilerplate score
  * @param splices the number of synthetic articles from which teasers and repeats are learned
@@ -73,7 +72,12 @@ public record NewsSettings(
     public static final NewsSettings USUAL =
             of(Settings.defaults(), Optional.of(new Subject(new TreeSpec(60, 2, 0.1, 0.8, 1, 60, 2), 2.1, 0.7)), false);
 
-    /** The settings of the built-in model. Topics are left to a separate article-level model. */
+    /**
+     * The settings of the built-in model of release 0.5.0. Topics are left to a separate article-level model.
+     *
+     * @deprecated The built-in model no longer has trees. Use {@link #USUAL}, with {@link #anySubject} for any topic.
+     */
+    @Deprecated(since = "0.6.0")
     public static final NewsSettings BUILT_IN = builtIn(Settings.defaults());
 
     /**
@@ -153,7 +157,7 @@ public record NewsSettings(
                 false);
     }
 
-    /** Takes the values for the built-in model, which uses neither self-training nor a line memory, from a settings file. */
+    /** Takes the values for a model with two stages, which uses neither self-training nor a line memory, from a settings file. */
     static NewsSettings builtIn(Settings settings) {
         return of(settings, Optional.empty(), true);
     }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -32,8 +31,9 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
  * and one score for their wording. They also learn from the much larger English data, most of it with the letters
  * scrambled, as in a language whose wording is unknown.
  *
- * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
+ * @deprecated The built-in model no longer has trees. Use {@link BuiltInTraining} to train it, or {@link NewsPreset} for trees.
  */
+@Deprecated(since = "0.6.0")
 public final class OtherLanguageTraining {
     /** The language of a scraped article whose record does not name one. */
     public static final String SCRAPED = LanguageText.UNNAMED;
@@ -72,11 +72,7 @@ public final class OtherLanguageTraining {
 
     /** Reads the texts in other languages from a data folder, and combines them with {@code english}. */
     public OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, long seed) throws IOException {
-        this(folder, labels, english, Settings.defaults().with("seed", seed));
-    }
-
-    OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, Settings settings) throws IOException {
-        this.settings = settings;
+        settings = Settings.defaults().with("seed", seed);
         RecentArticles recent = RecentArticles.read(folder, labels);
         data = OtherLanguageData.read(
                 folder, labels.topicFolder(), recent.otherLanguages(), recent.testSites(), settings);
@@ -160,12 +156,8 @@ public final class OtherLanguageTraining {
 
     /** Fits a model for {@link org.parasift.classify.Model#withOtherLanguages} to English and the selected languages. */
     public MarkupModel fit(Predicate<String> languages) {
-        return fit(languages, site -> true);
-    }
 
-    /** Does the same with the texts of some sites. The English texts of all sites are used. */
-    MarkupModel fit(Predicate<String> languages, Predicate<String> sites) {
-        Predicate<LanguageText> selected = text -> languages.test(text.language()) && sites.test(text.site());
+        Predicate<LanguageText> selected = text -> languages.test(text.language());
         WordingTraining.Scores wording = fitWording(languages, selected);
         BlockTraining<LanguageText> trees = new BlockTraining<>(settings, "other-languages");
         for (WeightedText next : training) {
@@ -174,11 +166,6 @@ public final class OtherLanguageTraining {
             }
         }
         return trees.fit(text -> true, data.manifest(), settings.number("other-languages.offset"), wording.all());
-    }
-
-    /** Returns the sites that results are reported on, which no part of the model may learn from. */
-    Set<String> testSites() {
-        return data.testSites();
     }
 
     private WordingTraining.Scores fitWording(Predicate<String> languages, Predicate<LanguageText> selected) {

@@ -15,7 +15,7 @@ import org.parasift.train.news.internal.builtin.Stage;
 import org.parasift.train.news.internal.builtin.StageCodecs;
 
 /**
- * Trains the word vectors and both stages of the paragraph model. An earlier stage is loaded or computed only if the
+ * Trains the word vectors and both stages of a tree model. An earlier stage is loaded or computed only if the
  * later one is not cached. Each list of models has one per fold, trained without it, and then one trained on all data.
  *
  * @param folds the folds, made with the seed in {@code settings}
@@ -38,6 +38,7 @@ record ParagraphStages(
                     models.get(0).knowledge(), models.get(1).knowledge()));
 
     /** Returns uncalibrated models with both stages. */
+    @SuppressWarnings("deprecation") // only deprecated methods call this
     List<Model> secondStage() throws IOException {
         return Stage.SECOND_STAGE.run(cache, settings, treeInputs(), Codec.MODELS, own -> {
             List<Model> first = firstStage();
@@ -62,7 +63,7 @@ record ParagraphStages(
         });
     }
 
-    UnsupervisedKnowledge wordVectors() throws IOException {
+    private UnsupervisedKnowledge wordVectors() throws IOException {
         Map<String, String> inputs = new TreeMap<>(dataKey);
         inputs.put("recipe", UnsupervisedKnowledge.inputs(recipe));
         return Stage.WORD_VECTORS.run(

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.LanguageIdModel;
@@ -22,6 +21,8 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Hashes;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.builtin.LanguageText;
+import org.parasift.train.news.internal.builtin.OtherLanguageData;
 import org.parasift.train.news.internal.builtin.WebPages;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Phrases;
@@ -54,20 +55,13 @@ final class SegmentDataReader {
 
     private SegmentDataReader() {}
 
-    static SegmentData read(
-            Path folder,
-            LabelFiles labels,
-            NewsFolds folds,
-            LanguageIdModel identifier,
-            OtherLanguageTraining otherLanguages,
-            Settings settings)
+    static SegmentData read(Path folder, LabelFiles labels, LanguageIdModel identifier, Settings settings)
             throws IOException {
-        NewsData data = folds.data();
+        NewsData data = NewsDataReader.read(folder, labels, settings);
+        NewsFolds folds = NewsFolds.bySite(data, settings.integer("folds"), settings.seed());
         RecentArticles recent = RecentArticles.read(folder, labels);
-        Set<String> representative = data.labelled().stream()
-                .filter(row -> !data.isChosen(row))
-                .map(row -> row.article().id())
-                .collect(Collectors.toSet());
+        OtherLanguageData otherLanguages = OtherLanguageData.read(
+                folder, labels.topicFolder(), recent.otherLanguages(), recent.testSites(), settings);
         List<Example> pages = data.pages().stream()
                 .filter(row -> !NewsExamples.isWebPage(row) && !WrittenTexts.isWritten(row))
                 .toList();
@@ -87,13 +81,12 @@ final class SegmentDataReader {
                 articles(pages),
                 unlabelled,
                 otherLanguages.texts().stream()
-                        .filter(OtherLanguageTraining.Text::isScraped)
+                        .filter(LanguageText::isScraped)
                         .map(text -> LabelledLines.of(text.rows()))
                         .toList(),
                 scraped(folder, webPages, otherLanguages.testSites(), Set.of()),
                 brokenPages(webPages),
                 attachments(data.headlines(), settings),
-                representative,
                 folds::foldOfAnySite);
     }
 

@@ -1,18 +1,17 @@
 /**
- * Trains models of news articles: boosted trees over the features of a paragraph, among them linear scores of its words.
- * Start with {@link org.parasift.train.news.NewsTrainer}, which makes one model of {@link org.parasift.train.news.NewsData}
- * by {@link org.parasift.train.news.NewsSettings}. Then, in the order of its steps: {@code UnsupervisedKnowledge} (word
- * vectors and recurring lines, from articles without labels), {@code TextScoreTraining} (the linear scores) and
- * {@code SyntheticArticles} (articles with known foreign parts).
+ * Trains models of news articles from {@link org.parasift.train.news.NewsData}.
  *
- * <p>{@link org.parasift.train.news.BuiltInTraining} is the whole job for the built-in model, {@link
- * org.parasift.train.news.NewsPreset} that for a user's own articles: both hold parts of the data out ({@link
- * org.parasift.train.news.CrossValidation}) and learn calibration and thresholds from them ({@link
- * org.parasift.train.news.NewsDecisions}).
+ * <p>{@link org.parasift.train.news.BuiltInTraining} trains the built-in model. {@code BuiltInStages} runs its cached
+ * steps, the last of which is {@code NetworkStage}. Its hyperparameters are in the settings file of {@code
+ * org.parasift.train.internal.settings}.
  *
- * <p>Only the built-in model needs {@code BuiltInStages}, which runs its cached steps with {@code ParagraphStages}, and
- * the training data of {@code org.parasift.train.news.internal.builtin}. Its hyperparameters are in the settings file of
- * {@code org.parasift.train.internal.settings}.
+ * <p>{@link org.parasift.train.news.NewsPreset} trains boosted trees on a user's articles. {@link
+ * org.parasift.train.news.NewsTrainer} fits one such model, using {@code UnsupervisedKnowledge} (word vectors and
+ * recurring lines), {@code TextScoreTraining} (linear scores of words) and {@code SyntheticArticles}. {@link
+ * org.parasift.train.news.NewsDecisions} learns its calibration and thresholds from a {@link
+ * org.parasift.train.news.CrossValidation}.
+ *
+ * <p>{@code ParagraphStages} and the deprecated trainers built the tree model of releases up to 0.5.0.
  */
 @NullMarked
 package org.parasift.train.news;

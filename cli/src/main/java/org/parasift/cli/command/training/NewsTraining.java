@@ -23,9 +23,9 @@ import org.parasift.train.news.BuiltInTraining;
 import org.parasift.train.news.NewsPreset;
 import org.parasift.train.news.RawArticle;
 
-/** Implements the modes of {@code train} that follow the recipe of the built-in model. */
+/** Implements the modes of {@code train} for news models. */
 record NewsTraining(Console console, Path output) {
-    /** Implements {@code --preset news}: trains the first stage of the built-in model on a user's articles. */
+    /** Implements {@code --preset news}: trains a tree model on a user's articles. */
     void preset(Corpus corpus, List<RawArticle> raw, long seed, List<String> reading) throws IOException {
         NewsPreset.Result result = NewsPreset.run(corpus, raw, seed, console::say);
         StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "

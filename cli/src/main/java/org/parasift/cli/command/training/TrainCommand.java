@@ -226,8 +226,8 @@ public final class TrainCommand extends BaseCommand {
                 shipped != null || (data != null && !unlabelled.isEmpty()),
                 "--preset news requires DATA and --unlabelled DIR");
         if (shipped != null) {
-            Settings settings = settingsFile.read(given(List.of("--seed")).isPresent() ? seed : null);
-            if (settings.integer("network.epochs") == 0) {
+            Settings settings = settingsFile.read(given(List.of("--seed")).isPresent() ? seed : null, console::say);
+            if (settings.flag("segments.retrain")) {
                 XGBoostLibrary.require();
             }
             training.shipped(shipped, settings, Optional.ofNullable(cache));

@@ -51,7 +51,7 @@ public final class TrainMarkupCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
-        Settings settings = settingsFile.read(seed);
+        Settings settings = settingsFile.read(seed, console::say);
         List<LabelledPage> pages = new ArrayList<>();
         Map<String, String> manifest = new TreeMap<>();
         for (Path file : files) {

@@ -19,37 +19,30 @@ import org.parasift.train.io.TableReader;
 final class DataManifest {
     static final String FILE = "training-data.csv";
 
-    /** Lists the further files that a network is trained on, in the same form. */
-    static final String NETWORK_FILE = "network-data.csv";
-
     private static final FieldNames COLUMNS =
             new FieldNames(Map.of(Field.KIND, "folder", Field.ID, "file", Field.TEXT, "sha256"));
 
     /**
      * A training file.
      *
-     * @param list the name of the file that lists it
      * @param folder {@code data} or {@code labels}
      * @param file its path within that folder
      */
-    record Entry(String list, String folder, String file, String sha256) {}
+    record Entry(String folder, String file, String sha256) {}
 
     private DataManifest() {}
 
     static List<Entry> read() throws IOException {
-        return read(FILE);
-    }
 
-    static List<Entry> read(String file) throws IOException {
-        byte[] bytes = Resources.text(DataManifest.class, file).getBytes(StandardCharsets.UTF_8);
-        RecordOptions options = new RecordOptions(file, COLUMNS, Optional.empty(), false, Integer.MAX_VALUE);
+        byte[] bytes = Resources.text(DataManifest.class, FILE).getBytes(StandardCharsets.UTF_8);
+        RecordOptions options = new RecordOptions(FILE, COLUMNS, Optional.empty(), false, Integer.MAX_VALUE);
         List<Entry> entries = new ArrayList<>();
         try (TableReader reader = new TableReader(new ByteArrayInputStream(bytes), options)) {
             for (DataRecord row = reader.next(); row != null; row = reader.next()) {
                 if (!row.wrong().isEmpty()) {
-                    throw new InputException(file, row.line(), row.wrong(), "one value per column");
+                    throw new InputException(FILE, row.line(), row.wrong(), "one value per column");
                 }
-                entries.add(new Entry(file, row.text(Field.KIND), row.text(Field.ID), row.text(Field.TEXT)));
+                entries.add(new Entry(row.text(Field.KIND), row.text(Field.ID), row.text(Field.TEXT)));
             }
         }
         return entries;

@@ -34,23 +34,16 @@ public final class TrainingFiles {
      */
     public static TrainingFiles check(
             Path dataFolder, Path labelFolder, List<Path> labelFiles, Consumer<String> warnings) throws IOException {
-        return check(dataFolder, labelFolder, labelFiles, false, warnings);
-    }
 
-    /** Does the same, and if {@code forNetwork} also checks the files that only a network needs. */
-    public static TrainingFiles check(
-            Path dataFolder, Path labelFolder, List<Path> labelFiles, boolean forNetwork, Consumer<String> warnings)
-            throws IOException {
         TrainingFiles checked = new TrainingFiles(dataFolder, labelFolder);
-        List<DataManifest.Entry> manifest = new ArrayList<>(DataManifest.read());
-        manifest.addAll(forNetwork ? DataManifest.read(DataManifest.NETWORK_FILE) : List.of());
+        List<DataManifest.Entry> manifest = DataManifest.read();
         checked.requirePresent(manifest);
         for (DataManifest.Entry entry : manifest) {
             Path path = checked.path(entry);
             String hash = checked.add(entry.folder() + "/" + entry.file(), path);
             if (!hash.equals(entry.sha256())) {
                 warnings.accept("warning: " + path + " has changed: SHA-256 " + hash + " (expected " + entry.sha256()
-                        + " as in " + entry.list() + ")");
+                        + " as in " + DataManifest.FILE + ")");
             }
         }
         for (int i = 0; i < labelFiles.size(); i++) {

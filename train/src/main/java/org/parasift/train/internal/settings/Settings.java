@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.parasift.classify.FixedRule;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TreeSpec;
 import org.parasift.train.io.IoMessages;
@@ -28,8 +28,15 @@ import org.parasift.train.io.Suggestion;
 public final class Settings {
     private static final String DEFAULT_FILE = "built-in.properties";
     private static final String MANIFEST_PREFIX = "settings.";
-    private static final String REVIEW = "calibration.review-threshold";
-    private static final String MIN_DROP = "calibration.min-drop-threshold";
+
+    /** The keys of earlier releases that nothing reads. */
+    private static final Pattern RETIRED = Pattern.compile("omitted-rules|pruning\\.text-score-size"
+            + "|segments\\.(pieces\\..+|(flattened|attached|other-languages)\\.target-recall|min-drop-threshold)");
+
+    private static final int MAX_KEYS_IN_WARNING = 8;
+
+    /** The defaults that only the training of tree models reads. */
+    private static final SortedMap<String, String> TREE_MODELS = readResource("trees.properties");
 
     private static final Settings DEFAULTS = readDefaults();
 
@@ -50,11 +57,17 @@ public final class Settings {
     }
 
     private static Settings readDefaults() {
-        SortedMap<String, String> values = new TreeMap<>();
-        for (Property property : Property.parse(DEFAULT_FILE, defaultFile())) {
-            values.put(property.key(), normalize(DEFAULT_FILE, property));
-        }
+        SortedMap<String, String> values = readResource(DEFAULT_FILE);
+        values.putAll(TREE_MODELS);
         return new Settings(values);
+    }
+
+    private static SortedMap<String, String> readResource(String name) {
+        SortedMap<String, String> values = new TreeMap<>();
+        for (Property property : Property.parse(name, Resources.text(Settings.class, name))) {
+            values.put(property.key(), normalize(name, property));
+        }
+        return values;
     }
 
     /**
@@ -63,10 +76,23 @@ public final class Settings {
      * @throws InputException if a key is unknown or repeated, or a value is invalid
      */
     public static Settings read(Path file) throws IOException {
+        return read(file, warning -> {});
+    }
+
+    /** Does the same, and warns about the keys that no longer apply to the built-in models. */
+    public static Settings read(Path file, Consumer<String> warnings) throws IOException {
         String name = file.toString();
         SortedMap<String, String> values = new TreeMap<>(DEFAULTS.values);
         Map<String, Integer> lines = new HashMap<>();
+        List<String> unused = new ArrayList<>();
         for (Property property : Property.parse(name, text(file))) {
+            if (RETIRED.matcher(property.key()).matches()) {
+                unused.add(property.key());
+                continue;
+            }
+            if (TREE_MODELS.containsKey(property.key())) {
+                unused.add(property.key());
+            }
             requireKnown(name, property);
             Integer earlier = lines.put(property.key(), property.line());
             if (earlier != null) {
@@ -75,13 +101,18 @@ public final class Settings {
             }
             values.put(property.key(), normalize(name, property));
         }
-        Settings settings = new Settings(values);
-        if (settings.number(REVIEW) > settings.number(MIN_DROP)) {
-            int line = lines.getOrDefault(REVIEW, lines.getOrDefault(MIN_DROP, 0));
-            String limit = "at most " + MIN_DROP + ", which is " + settings.value(MIN_DROP);
-            throw new InputException(name, line, REVIEW + " = " + settings.value(REVIEW), limit);
+        if (!unused.isEmpty()) {
+            warnings.accept("warning: " + name
+                    + ": these settings no longer apply, because the built-in model scores text with a network: "
+                    + firstOf(unused));
         }
-        return settings;
+        return new Settings(values);
+    }
+
+    private static String firstOf(List<String> keys) {
+        int shown = Math.min(keys.size(), MAX_KEYS_IN_WARNING);
+        String rest = " and " + (keys.size() - shown) + " more that train --print-settings does not list";
+        return String.join(", ", keys.subList(0, shown)) + (shown < keys.size() ? rest : "");
     }
 
     /** Reads UTF-8. Other bytes are harmless in a comment, and make a key or value invalid. */
@@ -96,7 +127,8 @@ public final class Settings {
     private static void requireKnown(String file, Property property) {
         if (!DEFAULTS.values.containsKey(property.key())) {
             String problem = "unknown setting " + InputException.quote(property.key());
-            String likely = Suggestion.of(property.key(), DEFAULTS.values.keySet())
+            String likely = Suggestion.of(
+                            property.key(), DEFAULTS.withoutTreeModels().values.keySet())
                     .map(key -> ", such as " + key)
                     .orElse("");
             throw new InputException(file, property.line(), problem, "a key from train --print-settings" + likely);
@@ -137,6 +169,13 @@ public final class Settings {
         return new Settings(kept);
     }
 
+    /** Returns all keys but those that only tree models read. */
+    public Settings withoutTreeModels() {
+        SortedMap<String, String> kept = new TreeMap<>(values);
+        kept.keySet().removeAll(TREE_MODELS.keySet());
+        return new Settings(kept);
+    }
+
     private static String section(String key) {
         return key.split("\\.", 2)[0];
     }
@@ -150,6 +189,10 @@ public final class Settings {
 
     public long seed() {
         return Long.parseLong(value("seed"));
+    }
+
+    public boolean flag(String key) {
+        return Boolean.parseBoolean(value(key));
     }
 
     public int integer(String key) {
@@ -172,13 +215,6 @@ public final class Settings {
     /** Returns the items of a list, sorted. */
     public List<String> list(String key) {
         return ValueType.items(value(key));
-    }
-
-    public List<FixedRule> rules(String key) {
-        List<String> names = list(key);
-        return Stream.of(FixedRule.values())
-                .filter(rule -> names.contains(ValueType.name(rule)))
-                .toList();
     }
 
     /** Returns the hyperparameters of the ensemble whose keys start with a prefix, such as {@code markup.first}. */

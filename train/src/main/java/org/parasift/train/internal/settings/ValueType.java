@@ -2,15 +2,14 @@ package org.parasift.train.internal.settings;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
-import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.network.NetworkSection;
 
 /**
@@ -25,13 +24,9 @@ record ValueType(String expected, Function<String, Optional<String>> normalizer)
     private static final List<String> FEATURES =
             List.of("shape", "position", "runs", "repetition", "cohesion", "cues", "meaning", "passages");
 
-    private static final List<String> RULES = Stream.of(FixedRule.values())
-            .filter(rule -> !rule.isForMarkup())
-            .map(ValueType::name)
-            .toList();
-
     static ValueType of(String key) {
         return switch (key) {
+            case "network.epochs" -> wholeNumberFrom(1);
             case "network.table-size" -> multiple(1, 1 << 22);
             case "network.embedding-size" -> multiple(16, 128);
             case "network.vector-size" -> multiple(32, 192);
@@ -66,15 +61,11 @@ record ValueType(String expected, Function<String, Optional<String>> normalizer)
             case "offset", "margin" -> number("a number", x -> true);
             case "columns" -> new ValueType("a regular expression", ValueType::regularExpression);
             case "features" -> list(String.join(", ", FEATURES), FEATURES::contains);
-            case "rules" -> list(String.join(", ", RULES), RULES::contains);
+            case "retrain" ->
+                new ValueType("true or false", value -> Optional.of(value).filter(Set.of("true", "false")::contains));
             case "languages" -> list("two-letter language codes", code -> code.matches("[a-z]{2}"));
             default -> throw new IllegalArgumentException("the last word of the setting " + key + " names no type");
         };
-    }
-
-    /** Returns a rule's name in a settings file, such as {@code single-line}. */
-    static String name(FixedRule rule) {
-        return rule.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** Splits a comma-separated list. */

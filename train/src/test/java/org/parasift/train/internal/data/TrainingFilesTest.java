@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,9 +48,7 @@ class TrainingFilesTest {
                 .filter(entry -> entry.getKey().contains(".sha256."))
                 .map(Map.Entry::getValue)
                 .toList();
-        assertThat(Stream.concat(DataManifest.read().stream(), DataManifest.read(DataManifest.NETWORK_FILE).stream()))
-                .map(DataManifest.Entry::sha256)
-                .hasSameElementsAs(trainedOn);
+        assertThat(DataManifest.read()).map(DataManifest.Entry::sha256).hasSameElementsAs(trainedOn);
     }
 
     /** The project's label files get no warning, so the manifest has their current hashes. */
@@ -60,15 +57,6 @@ class TrainingFilesTest {
         check(PROJECT_LABELS, PROJECT_LABELS.resolve("sites.csv"));
         assertThat(warnings).zipSatisfy(dataFiles(), (warning, file) -> assertThat(warning)
                 .contains("warning: " + data.resolve(file) + " has changed", Hashes.sha256(new byte[0])));
-    }
-
-    @Test
-    void onlyANetworkNeedsItsFilesAndTheManifestHasTheirHashes() throws IOException {
-        assertThatThrownBy(() -> TrainingFiles.check(data, PROJECT_LABELS, List.of(), true, warnings::add))
-                .hasMessageContaining(data + " lacks languages/more-pool.jsonl.xz");
-        Files.createFile(data.resolve("languages/more-pool.jsonl.xz"));
-        TrainingFiles.check(data, PROJECT_LABELS, List.of(), true, warnings::add);
-        assertThat(warnings).hasSize(dataFiles().size() + 1).last().asString().contains("network-data.csv");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.FixedRule;
 import org.parasift.train.corpus.InputException;
 
 class SettingsTest {
@@ -45,14 +45,14 @@ class SettingsTest {
                 folds:3\s
                 ! comment
                 seed -7
-                omitted-rules = single-line, \\
-                    run-smoothing
+                language-id.pool-languages = tr, \\
+                    ar
                 topic.languages =
                 """;
         Settings settings = read("\uFEFF" + text.replace("\n", "\r\n"));
         assertThat(settings.integer("folds")).isEqualTo(3);
         assertThat(settings.seed()).isEqualTo(-7);
-        assertThat(settings.rules("omitted-rules")).containsExactly(FixedRule.RUN_SMOOTHING, FixedRule.SINGLE_LINE);
+        assertThat(settings.list("language-id.pool-languages")).containsExactly("ar", "tr");
         assertThat(settings.list("topic.languages")).isEmpty();
     }
 
@@ -80,8 +80,8 @@ class SettingsTest {
             topic.drop-threshold = 25           | threshold = '25'                  | from 0 to 1
             markup.first.row-subsample = 0      | subsample = '0'                   | above 0, up to 1
             calibration.target-recall = 1       | recall = '1'                      | below 1
-            calibration.review-threshold = 0.6  | review-threshold = 0.6            | at most calibration.min-drop
-            omitted-rules = headline            | omitted-rules = 'headline'        | long-paragraph
+            network.epochs = 0                  | epochs = '0'                      | 1 or more
+            segments.retrain = yes              | retrain = 'yes'                   | true or false
             first-stage.omitted-features = word | features = 'word'                 | cohesion
             topic.languages = German            | languages = 'German'              | language codes
             first-stage.unrelated.hidden-columns = ( | columns = '('                | a regular expression
@@ -98,5 +98,25 @@ class SettingsTest {
         Settings topic = Settings.defaults().only(List.of("topic"));
         assertThat(topic.manifest().keySet()).isNotEmpty().allMatch(key -> key.startsWith("settings.topic."));
         assertThatThrownBy(() -> topic.integer("folds")).hasMessageContaining("folds");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "omitted-rules, single-line",
+        "pruning.text-score-size, 9",
+        "segments.pieces.rounds, 9",
+        "segments.attached.target-recall, 0.9",
+        "second-stage.boilerplate.rounds, 9"
+    })
+    void aKeyThatNoLongerAppliesIsAWarning(String key, String value) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        Path file = Files.writeString(folder.resolve("old.properties"), Settings.defaultFile() + key + " = " + value);
+        assertThat(Settings.read(file, warnings::add).withoutTreeModels().manifest())
+                .isEqualTo(Settings.defaults().withoutTreeModels().manifest());
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("old.properties", "no longer apply")
+                .endsWith(": " + key);
     }
 }

@@ -117,11 +117,6 @@ public final class OtherLanguageData {
         return manifest;
     }
 
-    /** Returns whether this class reads a file of the data manifest that {@code NewsDataReader} may not read. */
-    public static boolean isOwnFile(String path) {
-        return path.contains(FOLDER + "/") || path.contains("html/dev-") || path.contains("multi-pool");
-    }
-
     /** Adds the web pages, and returns the main text of each by ID. */
     private Map<String, String> readPages() throws IOException {
         Map<String, String> bodies = new HashMap<>();

@@ -17,16 +17,16 @@ import org.parasift.train.internal.settings.Settings;
 public enum Stage {
     TOPIC_MODEL("seed", "topic"),
     LANGUAGE_IDENTIFIER("seed", "language-id"),
+    /** Is not cached, and only selects the settings for reading the texts. */
     DATA("data"),
-    OTHER_LANGUAGES(DATA, "seed", "other-languages"),
+    SEGMENTS(DATA, "seed", "folds", "other-languages", "segments"),
+    /** Shares the generators of synthetic articles with tree models, and so some keys of their sections. */
+    NETWORK(DATA, "seed", "word-vectors", "first-stage", "second-stage", "other-languages", "calibration", "network"),
+
+    // The stages of a tree model, which only the deprecated methods of BuiltInTraining run.
     WORD_VECTORS(DATA, "seed", "word-vectors"),
     FIRST_STAGE(WORD_VECTORS, "folds", "text-scores", "first-stage"),
-    SECOND_STAGE(FIRST_STAGE, "second-stage"),
-    CALIBRATION(SECOND_STAGE, "calibration"),
-    SEGMENTS(CALIBRATION, "language-id", "other-languages", "omitted-rules", "segments"),
-
-    /** Replaces the stages after {@link #DATA}, and shares their generators of synthetic articles. */
-    NETWORK(WORD_VECTORS, "first-stage", "second-stage", "other-languages", "calibration", "network");
+    SECOND_STAGE(FIRST_STAGE, "second-stage");
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
     private final List<String> sections;

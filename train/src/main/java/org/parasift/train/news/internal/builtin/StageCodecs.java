@@ -3,7 +3,6 @@ package org.parasift.train.news.internal.builtin;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.function.Function;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
@@ -13,6 +12,7 @@ import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 import org.parasift.features.Weighting;
 import org.parasift.token.Tailoring;
+import org.parasift.train.corpus.Hashes;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.news.internal.examples.NewsExamples;
 
@@ -22,10 +22,6 @@ public final class StageCodecs {
     public static final Model EMPTY = emptyModel();
 
     public static final Codec<Model> MODEL = through(List::of, models -> models.get(0));
-
-    public static final Codec<SortedMap<String, String>> HASHES =
-            through(hashes -> List.of(EMPTY.withManifest(hashes)), models -> models.get(0)
-                    .manifest());
 
     private StageCodecs() {}
 
@@ -42,6 +38,11 @@ public final class StageCodecs {
                 return unwrap.apply(MODELS.decode(files));
             }
         };
+    }
+
+    /** Identifies a model in a cache key. */
+    public static String hash(Model model) throws IOException {
+        return Hashes.sha256(MODEL.encode(model).get(0));
     }
 
     private static Model emptyModel() {

@@ -2,16 +2,17 @@
  * Reads and generates the training data that only the built-in model uses. Internal: may change in any release.
  *
  * <p>Start with {@code Stage}, which lists the cached steps of training; {@code StageCodecs} stores their results. The
- * other classes supply the rows of three stages:
+ * other classes supply the texts:
  *
  * <ul>
- *   <li>Data: {@code WebPages} labels the lines of web pages.
- *   <li>Second stage: {@code ContextTable} holds the rows, including those of {@code SyntheticLayouts},
- *       {@code SyntheticPages} and {@code SyntheticDamage}. The last applies {@code StoryDefects}, {@code StoryPassages}
- *       and {@code AddedBoilerplate} to a {@code DraftArticle}.
- *   <li>Other languages: {@code OtherLanguageData} reads the texts, {@code SyntheticScrapes} generates more, and
- *       {@code WordingTraining} fits a score for their wording.
+ *   <li>{@code WebPages} labels the lines of web pages.
+ *   <li>{@code SyntheticLayouts}, {@code SyntheticPages} and {@code SyntheticDamage} generate English articles. The last
+ *       applies {@code StoryDefects}, {@code StoryPassages} and {@code AddedBoilerplate} to a {@code DraftArticle}.
+ *   <li>{@code OtherLanguageData} reads the texts in other languages, and {@code SyntheticScrapes} generates more.
  * </ul>
+ *
+ * <p>{@code ContextTable} and, apart from its folds, {@code WordingTraining} serve only the deprecated
+ * trainers of tree models.
  *
  * <p>This package does not use {@code org.parasift.train.news}, whose {@code BuiltInStages} runs the stages.
  */

@@ -1,7 +1,6 @@
 package org.parasift.train.news.internal.segments;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
@@ -14,8 +13,7 @@ import java.util.function.ToIntFunction;
  * @param scraped web pages in any language whose lines a real scraper has merged
  * @param brokenPages web pages with a line break around every link
  * @param attachments model-written credits, prompts and pointers to other stories
- * @param representative the ids of the articles that were selected at random
- * @param foldOfSite gives the fold whose text model has not seen a site
+ * @param foldOfSite gives the fold that holds out a site
  */
 public record SegmentData(
         List<LabelledLines> articles,
@@ -25,7 +23,7 @@ public record SegmentData(
         List<ScrapedPage> scraped,
         List<LabelledLines> brokenPages,
         List<String> attachments,
-        Set<String> representative,
+
         ToIntFunction<String> foldOfSite) {
     int foldOf(LabelledLines article) {
         return foldOfSite.applyAsInt(article.site());

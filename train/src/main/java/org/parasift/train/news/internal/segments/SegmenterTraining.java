@@ -1,31 +1,27 @@
 package org.parasift.train.news.internal.segments;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SegmentModel;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.legacy.pieces.PieceColumns;
-import org.parasift.classify.internal.segmenter.Segment;
+import org.parasift.classify.internal.segmenter.PieceColumns;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.segments.GapTraining.Gaps;
 import org.parasift.train.news.internal.segments.LabelledLines.Label;
-import org.parasift.train.news.internal.segments.PieceTraining.Sample;
 
 /**
  * Trains a {@link SegmentModel} on the output of real scrapers, and by removing and misplacing the line breaks of labelled
- * articles. Every score that the trees learn from comes from a model that has not seen the article's site.
+ * articles. The joiner learns from the scores of a gap model that has not seen the article's site.
  */
 public final class SegmenterTraining {
     private static final List<Scraper> FLATTENING = List.of(
@@ -53,18 +49,18 @@ public final class SegmenterTraining {
     private static final int EXCERPT_LINES = 6;
 
     private final SegmentData data;
-    private final List<Model> foldModels;
+    private final Model teacher;
     private final Settings settings;
     private final Map<String, Long> articlesPerSite;
 
     /**
      * Prepares the training.
      *
-     * @param foldModels the calibrated text model without each fold, with a model for other languages
+     * @param teacher labels the unlabelled articles; it must have no topic filter
      */
-    public SegmenterTraining(SegmentData data, List<Model> foldModels, Settings settings) {
+    public SegmenterTraining(SegmentData data, Model teacher, Settings settings) {
         this.data = data;
-        this.foldModels = foldModels;
+        this.teacher = teacher;
         this.settings = settings;
         this.articlesPerSite = Stream.concat(
                         Stream.of(data.articles(), data.pages(), data.unlabelled(), data.otherLanguages())
@@ -74,31 +70,17 @@ public final class SegmenterTraining {
                 .collect(Collectors.groupingBy(site -> site, Collectors.counting()));
     }
 
-    /** Returns one model without each fold, and then one trained on all. They share the joiner and the thresholds. */
-    public List<SegmentModel> fit() {
+    /** Trains the gap model and the joiner. A network scores the parts of a line itself, so they get no trees. */
+    public SegmentModel fit() {
         List<Gaps> gaps = fitGaps();
-        Trees joins = fitJoins(gaps);
-        List<Sample> samples = IntStream.range(0, foldModels.size())
-                .parallel()
-                .mapToObj(fold -> samples(fold, gaps.get(fold), joins))
-                .flatMap(List::stream)
-                .toList();
-        PieceTraining pieces = new PieceTraining(samples, foldModels.size(), settings);
-        Map<String, Double> limits = limits(
-                pieces.threshold(Segment.Kind.FLATTENED, settings.number("segments.flattened.target-recall")),
-                pieces.threshold(Segment.Kind.ATTACHED, settings.number("segments.attached.target-recall")),
-                pieces.threshold(Segment.Kind.SENTENCE, settings.number("segments.other-languages.target-recall")));
-        return IntStream.range(0, gaps.size())
-                .mapToObj(fold -> SegmentModel.of(
-                        gaps.get(fold).scores(), joins, pieces.trees().get(fold), limits))
-                .toList();
+        Trees none = Trees.builder(PieceColumns.NAMES, new double[1]).build();
+        return SegmentModel.of(gaps.get(gaps.size() - 1).scores(), fitJoins(gaps), none, limits());
     }
 
     private List<Gaps> fitGaps() {
-        List<ParagraphClassifier> classifiers =
-                foldModels.stream().map(ParagraphClassifier::of).toList();
+        ParagraphClassifier classifier = ParagraphClassifier.of(teacher);
         List<LabelledLines> guessed = data.unlabelled().parallelStream()
-                .map(article -> withPredictedLabels(article, classifiers.get(data.foldOf(article))))
+                .map(article -> withPredictedLabels(article, classifier))
                 .toList();
         GapTraining training = new GapTraining(settings);
         for (List<LabelledLines> articles : List.of(data.articles(), guessed)) {
@@ -118,7 +100,7 @@ public final class SegmenterTraining {
             double weight = weight(page.site()) * settings.number("segments.gaps.scraped-weight");
             training.add(page.scrape(), page.isEnglish(), data.foldOfSite().applyAsInt(page.site()), weight, random);
         }
-        return training.fit(foldModels.size());
+        return training.fit(settings.integer("folds"));
     }
 
     /** With several texts of a page, its rare words would seem frequent and displace useful features. */
@@ -165,79 +147,17 @@ public final class SegmenterTraining {
         return training.fit();
     }
 
-    private List<Sample> samples(int fold, Gaps gaps, Trees joins) {
-        Trees none = Trees.builder(PieceColumns.NAMES, new double[1]).build();
-        PieceRows rows = new PieceRows(
-                foldModels.get(fold).withSegmentModel(SegmentModel.of(gaps.scores(), joins, none, limits(1, 1, 1))));
-        List<Sample> samples = new ArrayList<>();
-        for (LabelledLines article : data.articles()) {
-            if (data.foldOf(article) == fold) {
-                addTrueLines(article, rows, samples);
-                addFlattened(article, rows, samples);
-            }
-        }
-        for (LabelledLines page : data.pages()) {
-            if (data.foldOf(page) == fold) {
-                addTrueLines(page, rows, samples);
-            }
-        }
-        for (LabelledLines article : data.otherLanguages()) {
-            if (data.foldOf(article) == fold) {
-                Scrape scrape = Scraper.ONE_SPACE.scrape(article, random(article.id(), "pieces"));
-                samples.add(new Sample(rows.extract(scrape), fold, weight(article.site()), Segment.Kind.SENTENCE));
-            }
-        }
-        for (ScrapedPage page : data.scraped()) {
-            if (data.foldOfSite().applyAsInt(page.site()) == fold) {
-                double weight = weight(page.site()) * settings.number("segments.pieces.scraped-weight");
-                PieceRows.Extracted pieces = rows.extract(page.scrape())
-                        .merged()
-                        .withStoryWeight(settings.number("segments.pieces.scraped-story-weight"));
-                samples.add(new Sample(pieces, fold, weight, Segment.Kind.LINE));
-            }
-        }
-        return samples;
-    }
-
-    /** Adds an article with its true lines, and with some boilerplate attached to its neighbours. */
-    private void addTrueLines(LabelledLines article, PieceRows rows, List<Sample> samples) {
-        SplittableRandom random = random(article.id(), "attached");
-        boolean isRepresentative = data.representative().contains(article.id());
-        Scrape lines = Scraper.TRUE_LINES.scrape(article, random);
-        samples.add(sample(article, rows.extract(lines), isRepresentative ? Segment.Kind.ATTACHED : Segment.Kind.LINE));
-        Scrape attached = Scraper.ATTACHED.scrape(withAttachment(article, random), random);
-        samples.add(sample(article, rows.extract(attached), Segment.Kind.LINE));
-    }
-
-    private void addFlattened(LabelledLines article, PieceRows rows, List<Sample> samples) {
-        SplittableRandom random = random(article.id(), "flattened");
-        if (data.representative().contains(article.id())) {
-            samples.add(
-                    sample(article, rows.extract(Scraper.ONE_SPACE.scrape(article, random)), Segment.Kind.FLATTENED));
-        }
-        Scraper flattening = any(FLATTENING, random);
-        Scrape whole = noisy(flattening, withAttachment(article, random), random);
-        samples.add(sample(article, rows.extract(whole), Segment.Kind.LINE));
-        if (random.nextInt(EXCERPT_INTERVAL) == 0) {
-            Scrape part = flattening.scrape(excerpt(article, random), random);
-            samples.add(sample(article, rows.extract(part), Segment.Kind.LINE));
-        }
-    }
-
-    private Sample sample(LabelledLines article, PieceRows.Extracted pieces, Segment.Kind selects) {
-        return new Sample(pieces, data.foldOf(article), weight(article.site()), selects);
-    }
-
-    private Map<String, Double> limits(double flattened, double attached, double otherLanguage) {
+    private Map<String, Double> limits() {
         Map<String, Double> limits = new TreeMap<>();
         limits.put("sentence", settings.number("segments.sentence-margin"));
         limits.put("unpunctuated", settings.number("segments.unpunctuated-margin"));
         limits.put("removal", settings.number("segments.removal-margin"));
         limits.put("divide", settings.number("segments.attached.divide-margin"));
-        limits.put("flattened", flattened);
-        limits.put("attached", attached);
-        limits.put("other-language", otherLanguage);
-        limits.put("line", foldModels.get(0).policy().drop());
+        // The model file requires these thresholds, but only tree models read them.
+        limits.put("flattened", 1.0);
+        limits.put("attached", 1.0);
+        limits.put("other-language", 1.0);
+        limits.put("line", teacher.policy().drop());
         return limits;
     }
 

@@ -3,7 +3,7 @@
  *
  * <p>Start with {@code SegmenterTraining}. A {@code Scrape} is labelled text whose line breaks are missing or misplaced.
  * {@code GroundTruth} makes one from a real scraper's output, and {@code Scraper} from {@code LabelledLines}. {@code
- * GapTraining}, {@code JoinTraining} and {@code PieceTraining} learn from these, in that order.
+ * GapTraining} and {@code JoinTraining} learn from these, in that order.
  */
 @NullMarked
 package org.parasift.train.news.internal.segments;
