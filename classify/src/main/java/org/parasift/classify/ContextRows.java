@@ -9,7 +9,12 @@ import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 
-/** Extracts training rows for the {@linkplain Model#withSecondTrees second-stage model}. Not thread-safe. */
+/**
+ * Extracts training rows for the {@linkplain Model#withSecondTrees second-stage model}. Not thread-safe.
+ *
+ * @deprecated Only tree models have a second stage. Use {@link FineTuningInputs} to train a correction of any news model.
+ */
+@Deprecated(since = "0.6.0")
 public final class ContextRows {
     /** The column with the greater of the first-stage scores for boilerplate and for text from unrelated articles. */
     public static final String FIRST_SCORE = "context:first";

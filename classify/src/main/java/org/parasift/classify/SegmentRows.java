@@ -7,7 +7,12 @@ import org.parasift.classify.internal.segmenter.PieceRow;
 import org.parasift.classify.internal.unit.ArticleSettings;
 import org.parasift.text.Article;
 
-/** Extracts training rows for a {@link SegmentModel}. Only {@code parasift train --shipped} needs it. Not thread-safe. */
+/**
+ * Extracts training rows for the trees of a {@link SegmentModel}. Not thread-safe.
+ *
+ * @deprecated The built-in network scores segments itself, so nothing trains these trees.
+ */
+@Deprecated(since = "0.6.0")
 public final class SegmentRows {
     private final Analyzer analyzer;
 

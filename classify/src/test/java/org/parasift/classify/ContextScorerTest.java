@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
 
+@SuppressWarnings("deprecation") // the released trainers of trees need their rows
 class ContextScorerTest {
     private static final List<String> LINES =
             List.of("Troops leave Iraq", "Our offices", "The troops left.", "Our offices");

@@ -28,6 +28,7 @@ import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.Article;
 
 /** Tests a model with a network, whose weights are random or set by hand. Its other parts are the built-in ones. */
+@SuppressWarnings("deprecation") // the released trainers of trees need their rows
 class NetworkTest {
     private static final List<String> STORY = List.of(
             "Ceasefire talks resume in Cairo",

@@ -14,6 +14,7 @@ import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 
+@SuppressWarnings("deprecation") // the released trainers of trees need their rows
 class UnusedColumnsTest {
     private static final String STORY =
             "The two armies withdrew from the river on Monday after a week of talks in Geneva,"

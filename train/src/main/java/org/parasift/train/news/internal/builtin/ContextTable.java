@@ -17,6 +17,7 @@ import org.parasift.train.news.internal.examples.NewsExamples;
  * Holds the training rows of the second stage, in one table for boilerplate and one for text from unrelated articles. One
  * model gives all first-stage scores, so only articles that it was not trained on belong here.
  */
+@SuppressWarnings("deprecation") // the released trainers of trees need their rows
 public final class ContextTable {
 
     private final ColumnTable siteSpam;

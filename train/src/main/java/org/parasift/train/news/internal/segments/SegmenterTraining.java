@@ -12,7 +12,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SegmentModel;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.segmenter.PieceColumns;
+import org.parasift.classify.internal.legacy.pieces.PieceColumns;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
