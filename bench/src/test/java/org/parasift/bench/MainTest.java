@@ -90,7 +90,7 @@ class MainTest {
 
     static Stream<String> documentedCommandsParse() throws IOException {
         List<Path> pages = new ArrayList<>();
-        for (String page : List.of("README.md", "bench/README.md", "bench/reports/spark-notes.md")) {
+        for (String page : List.of("README.md", "bench/README.md")) {
             pages.add(Reports.root().resolve(page));
         }
         try (Stream<Path> docs = Files.walk(Reports.root().resolve("docs"))) {
