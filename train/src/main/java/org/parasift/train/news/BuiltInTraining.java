@@ -138,7 +138,7 @@ public final class BuiltInTraining {
     }
 
     /**
-     * Trains both stages, or takes them from a cache that {@code train --shipped} can share. The folds must have been made with
+     * Trains both stages, or takes them from a cache. The folds must have been made with
      * {@code seed}.
      *
      * @deprecated Use {@link #run(Path, LabelFiles, long, Consumer)} for the built-in model, or {@link NewsPreset} for trees.

@@ -188,7 +188,7 @@ public final class Layout {
         return forms;
     }
 
-    /** Returns a paragraph's form if it has Markdown syntax. Unlike {@link #forms}, this runs no line patterns. */
+    /** Returns a paragraph's form if it has Markdown syntax. Unlike {@link #forms}, this costs nothing in plain text. */
     @SuppressWarnings("exports") // exported only for Parasift's other jars
     public @Nullable LineForm markdownForm(int paragraph) {
         if (LineForm.at(paragraph, markdownForms) == null) {

@@ -97,7 +97,7 @@ public final class LineForms {
         return found.with(markdown);
     }
 
-    /** Does the same without the {@link LinePatterns}, which cannot change the form of a text with Markdown syntax. */
+    /** Does the same without matching each line, which cannot change the form of a text with Markdown syntax. */
     static Map<Integer, LineForm> ofMarkdown(String[] plain, Map<Integer, LineForm> markdown) {
         return new LineForms(plain, true).with(markdown);
     }

@@ -31,6 +31,7 @@ public final class Settings {
 
     /** The keys of earlier releases that nothing reads. */
     private static final Pattern RETIRED = Pattern.compile("omitted-rules|pruning\\.text-score-size"
+            + "|segments\\.other-language-threshold"
             + "|segments\\.(pieces\\..+|(flattened|attached|other-languages)\\.target-recall|min-drop-threshold)");
 
     private static final int MAX_KEYS_IN_WARNING = 8;

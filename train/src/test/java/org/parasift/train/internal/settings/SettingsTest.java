@@ -105,6 +105,7 @@ class SettingsTest {
         "omitted-rules, single-line",
         "pruning.text-score-size, 9",
         "segments.pieces.rounds, 9",
+        "segments.other-language-threshold, 0.9",
         "segments.attached.target-recall, 0.9",
         "second-stage.boilerplate.rounds, 9"
     })
