@@ -158,7 +158,7 @@ public final class ContextTraining {
 
         int layouts = settings.integer("second-stage.layout-count");
         double layoutWeight = settings.number("second-stage.layout-weight");
-        table.add(SyntheticLayouts.make(pool.layoutSources(held), layouts, own), row -> layoutWeight);
+        table.add(SyntheticLayouts.make(LayoutSources.of(pool, held), layouts, own), row -> layoutWeight);
 
         NewsData withTitles = all.with(held.labelled(), held.pages(), all.raw(), titles);
         int damaged = settings.integer("second-stage.damage.count");

@@ -130,7 +130,7 @@ final class NetworkDataReader {
         SplicingPool pool = SplicingPool.of(english, settings);
         double weight = settings.number("network.synthetic.weight");
         addEnglish(SyntheticArticles.make(pool, count("splice"), settings, seed), row -> weight / 2);
-        addEnglish(SyntheticLayouts.make(pool.layoutSources(english), count("layout"), seed), row -> weight);
+        addEnglish(SyntheticLayouts.make(LayoutSources.of(pool, english), count("layout"), seed), row -> weight);
         addEnglish(
                 SyntheticPages.make(english.withoutWebPages().sourceTexts(), count("page"), seed), row -> weight / 2);
         addEnglish(

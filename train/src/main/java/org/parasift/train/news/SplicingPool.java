@@ -12,7 +12,6 @@ import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.news.internal.builtin.SyntheticLayouts;
 import org.parasift.train.news.internal.examples.Prose;
 
 /**
@@ -25,9 +24,6 @@ public record SplicingPool(
     private static final int MIN_PARAGRAPHS = 6;
     private static final int MAX_PARAGRAPHS = 60;
     private static final int MIN_TITLE_WORDS = 4;
-
-    /** The kinds of spam that are spam in any article. */
-    private static final Set<String> SITE_LINES = Set.of("promo", "furniture");
 
     public SplicingPool {
         hosts = List.copyOf(hosts);
@@ -101,22 +97,5 @@ public record SplicingPool(
 
     private static List<SplicingArticle> articles(Stream<RawArticle> articles, NewsData data) {
         return articles.map(article -> SplicingArticle.of(article, data)).toList();
-    }
-
-    /** Returns the texts for synthetic layouts: these articles, and the boilerplate of {@code data}. */
-    SyntheticLayouts.Sources layoutSources(NewsData data) {
-        List<String> siteLines = data.rows().stream()
-                .filter(row -> row.sure() == Sure.YES && SITE_LINES.contains(row.kind()))
-                .map(Example::text)
-                .distinct()
-                .toList();
-        return new SyntheticLayouts.Sources(stories(hosts), stories(alike), stories(others), titles, siteLines);
-    }
-
-    private static List<SyntheticLayouts.Story> stories(List<SplicingArticle> articles) {
-        return articles.stream()
-                .map(one -> new SyntheticLayouts.Story(
-                        one.site(), one.title(), one.beginning(one.paragraphs().size())))
-                .toList();
     }
 }

@@ -20,7 +20,10 @@ class BuiltInRecipeTest {
     void theBuiltInModelIsOfThisRecipeAndTheseLabels() throws IOException {
         Map<String, String> manifest = ParagraphClassifier.builtIn().model().manifest();
         assertThat(manifest)
-                .containsAllEntriesOf(Settings.defaults().without("markup").manifest());
+                .containsAllEntriesOf(Settings.defaults()
+                        .withoutTreeModels()
+                        .without("markup")
+                        .manifest());
         LabelFiles files = LabelFiles.in(LABELS);
         TreeMap<String, String> hashes = new TreeMap<>();
         for (Path file : files.paragraphs()) {
