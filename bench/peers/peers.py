@@ -215,7 +215,8 @@ def tables(
         " truth omits as errors. trafilatura and Resiliparse exclude comments, and jusText gets each page's stop list. "
     ) + (
         "Parasift's output comes from cross-validation by site (`bench html --texts`). Its features were developed on"
-        " three of the four folds, but some of its rules derive from errors in the remaining one. The peers'"
+        " three of the four folds, but some of its rules derive from errors in the remaining one. The text"
+        " model, which helps on pages with little markup, was trained on these pages. The peers'"
         " developers may have tuned on some of these public pages."
         if held_out
         else "Parasift's model was trained on these pages, so its scores are optimistically biased; see `--held-out`."
