@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.bench.quality.QualityRun;
 import org.parasift.bench.quality.UnseenArticles;
 import org.parasift.bench.report.ScoreReport;
+import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,7 +17,8 @@ import picocli.CommandLine.Option;
         name = "quality",
         header = "Measures the accuracy of the built-in network on text that it was not trained on.",
         description = "Scores the model on the development sites, spliced articles, the seeds and pages"
-                + " from other collections. Writes quality.md, quality.html and quality.json.",
+                + " from other collections, and on its training data."
+                + " Writes quality.md, quality.html and quality.json.",
         footer = {
             "  parasift bench quality --data DIR",
             "  parasift bench quality --data DIR --ablation",
@@ -28,7 +30,7 @@ final class QualityCommand extends ScoreCommand {
             names = "--labels",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "No effect; accepted for compatibility.")
+            description = "Label files for the tables on training data. Default: the files in train/labels/.")
     private List<Path> labels = new ArrayList<>();
 
     @Option(names = "--ablation", description = "Also mask each group of the network's inputs, as bench costs does.")
@@ -45,10 +47,8 @@ final class QualityCommand extends ScoreCommand {
         if (models != null) {
             warnNothingIsTrained("--models");
         }
-        if (!labels.isEmpty()) {
-            warnNothingIsTrained("--labels");
-        }
         Path data = data(UnseenArticles.FILES.toArray(String[]::new));
-        return new QualityRun(data, Reports.root().resolve("seeds"), quick, seed).run(ablation, this::say);
+        LabelFiles files = labels.isEmpty() ? LabelFiles.in(Reports.root().resolve("labels")) : LabelFiles.of(labels);
+        return new QualityRun(data, files, Reports.root().resolve("seeds"), quick, seed).run(ablation, this::say);
     }
 }

@@ -44,14 +44,17 @@ class QualityCommandTest {
     }
 
     @Test
-    void theReportQuotesNoTextAndTheTrainingOptionsOnlyWarn(@TempDir Path folder) throws IOException {
+    void theReportQuotesNoTextAndTheModelsOptionOnlyWarns(@TempDir Path folder) throws IOException {
         Path data = data(folder.resolve("data"));
         JsonNode tables = tables("quality", data);
         assertThat(tables)
                 .map(table -> table.get("title").asText())
                 .containsExactly(
                         "Held-out sites",
+                        "Training label files",
                         "Errors by kind",
+                        "Other languages",
+                        "Whole pages by language",
                         "Hand-set rules",
                         "Spliced articles",
                         "Seeds",
@@ -62,9 +65,26 @@ class QualityCommandTest {
                 .doesNotContain(MARK, "word:");
         assertThat(err.toString()).doesNotContain("no effect");
 
-        assertThat(tables("quality", data, "--models", "models", "--labels", "more.csv"))
-                .isEqualTo(tables);
-        assertThat(err.toString()).contains("warning: --models has no effect", "warning: --labels has no effect");
+        assertThat(tables("quality", data, "--models", "models")).isEqualTo(tables);
+        assertThat(err.toString()).contains("warning: --models has no effect");
+    }
+
+    @Test
+    void tablesOnTrainingDataSaySoAndGroupByFileKindAndLanguage(@TempDir Path folder) throws IOException {
+        JsonNode tables = tables("quality", data(folder.resolve("data")));
+        assertThat(tables)
+                .filteredOn(table -> table.toString().contains("The network was trained on"))
+                .map(table -> table.get("title").asText())
+                .containsExactly("Training label files", "Other languages", "Whole pages by language");
+        assertThat(tables.get(1).get("rows").findValuesAsText("Set"))
+                .containsOnly("articles-dev", "articles-other", "more");
+        assertThat(tables.get(4).get("rows").findValuesAsText("Language")).containsExactly("de", "others");
+        assertThat(out.toString())
+                .contains(
+                        "| more | Parasift | 2 | 1 |",
+                        "| Text | Texts | Lines | Spam | F1 | Story lines kept | Story characters kept |",
+                        "| whole pages as text or Markdown | 1 | 9 | 1 |",
+                        "| headline to end of story | 1 | 8 | 0 |");
     }
 
     @Test
@@ -83,6 +103,9 @@ class QualityCommandTest {
         List<String> arguments =
                 new ArrayList<>(List.of(command, "--data", data.toString(), "--quick", "--out", reports.toString()));
         arguments.addAll(List.of(options));
+        if (command.equals("quality")) {
+            arguments.addAll(List.of("--labels", data.resolve("more.csv").toString()));
+        }
         assertThat(run(arguments.toArray(String[]::new))).as(err.toString()).isZero();
         return new ObjectMapper()
                 .readTree(reports.resolve(command + ".json").toFile())
@@ -103,7 +126,39 @@ class QualityCommandTest {
         Files.write(
                 folder.resolve("topics/topics-dev.jsonl.xz"),
                 IntStream.range(0, 12).mapToObj(this::topicArticle).toList());
+        addTrainingData(folder);
         return folder;
+    }
+
+    private void addTrainingData(Path folder) throws IOException {
+        for (String name : List.of("articles-dev", "articles-other", "pages-train")) {
+            Files.writeString(folder.resolve(name + ".csv"), labelled(name, 2, 2));
+        }
+        String fresh = "article,paragraph,label,site,licence,text\nfresh,0,spam,fresh.org,none,Subscribe\n";
+        Files.writeString(folder.resolve("fresh-articles.csv"), fresh);
+        Files.writeString(folder.resolve("fresh-pages.csv"), fresh);
+        Files.writeString(folder.resolve("headlines.csv"), "kind,text\nnews," + title());
+        Files.writeString(folder.resolve("articles-raw.jsonl.gz"), topicArticle(99));
+        Files.writeString(
+                folder.resolve("more.csv"),
+                "article,paragraph,label,kind,sure\ntopic-99,0,on-topic,body,yes\ntopic-99,8,spam,promo,yes\n");
+        Files.write(
+                folder.resolve("html/html-extra.jsonl.xz"),
+                IntStream.range(0, 8).mapToObj(i -> page("de", i)).toList());
+        Files.writeString(folder.resolve("html/html-more.jsonl.xz"), page("fr", 0));
+    }
+
+    /** Eight paragraphs of story, a doubtful line that is not scored, and one of spam. */
+    private String page(String language, int number) {
+        List<String> lines = paragraphs().subList(0, 8);
+        return new ObjectMapper()
+                .createObjectNode()
+                .put("id", language + number)
+                .put("site", language + ".org")
+                .put("language", language)
+                .put("html", "<p>" + String.join("<p>", lines) + "<p>Share<p>Subscribe to our newsletter now")
+                .put("body", String.join("\n", lines))
+                .toString();
     }
 
     private String topicArticle(int number) {

@@ -17,17 +17,19 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.news.LabelFiles;
 import org.parasift.train.news.NewsData;
 
 /**
- * Scores the built-in model on articles and pages that it was not trained on.
+ * Scores the built-in model on articles and pages that it was not trained on, and on its training data.
  *
  * @param folder the data folder
+ * @param labels the label files for its training articles
  * @param seeds the folder of seed articles
  * @param quick whether to score only a few articles
  * @param seed the random seed for splices and bootstraps
  */
-public record QualityRun(Path folder, Path seeds, boolean quick, long seed) {
+public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean quick, long seed) {
     /**
      * Scores the model.
      *
@@ -43,11 +45,16 @@ public record QualityRun(Path folder, Path seeds, boolean quick, long seed) {
         Map<String, List<Prediction>> sets = articles.predict(classifier);
         Ablation variants = new Ablation(articles, seed);
         UnseenData unseen = new UnseenData(classifier, seed);
+        TrainingTables training = new TrainingTables(folder, labels, classifier, quick, seed);
 
         List<Table> tables = new ArrayList<>();
         tables.add(DetailTables.metrics("Held-out sites", UnseenArticles.CAVEAT, sets, seed)
                 .withChart("Spam F1, higher is better", "F1", "Classifier", "Set"));
+        progress.accept("training label files");
+        tables.add(training.labelFiles(hashes));
         tables.add(DetailTables.kinds(sets));
+        progress.accept("other languages");
+        tables.addAll(training.otherLanguages(hashes));
         tables.add(variants.rules());
         tables.add(spliced(articles, classifier));
         tables.add(UnseenData.seeds(CorpusReader.readSeeds(seeds)));
