@@ -21,6 +21,10 @@ logging='-Xlog:all=off:stdout -Xlog:all=warning:stderr -XX:+DisplayVMOutputToStd
 # (JDK-8388703). The cache is written with these options too, so a Java that does not know them gets no cache.
 portable_aot='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
 
+# Java 17 never compiles a method that was waiting for the compiler when the class archive was written (JDK-8306460).
+# These options leave none waiting.
+empty_compile_queue='-Xbatch -XX:TieredStopAtLevel=1'
+
 fail() {
     printf 'parasift: %s\n' "$1" >&2
     exit 1
@@ -100,9 +104,9 @@ shared_classes() {
 
 # common_runs JAR FOLDER OPTION: runs the most common commands with an extra JVM option. Any output goes to FOLDER.
 common_runs() {
-    case $3 in -XX:AOT*) portable=$portable_aot ;; *) portable= ;; esac
+    case $3 in -XX:AOT*) storing=$portable_aot ;; *) storing=$empty_compile_queue ;; esac
     # shellcheck disable=SC2086 # options are words
-    nice "$java" -XX:+UseSerialGC $portable "$3" -cp "$1" org.parasift.cli.CommonRuns
+    nice "$java" -XX:+UseSerialGC $storing "$3" -cp "$1" org.parasift.cli.CommonRuns
 }
 
 # store_classes JAR STEM SUM VERSION TYPE: writes the classes that common_runs loads to STEM-SUM-CHECK-VERSION.TYPE, and deletes

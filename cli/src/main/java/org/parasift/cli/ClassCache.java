@@ -23,6 +23,9 @@ final class ClassCache {
     private static final List<String> PORTABLE_AOT =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
 
+    /** Keeps every method of a class archive compilable; see {@code empty_compile_queue} in start.sh. */
+    private static final List<String> EMPTY_COMPILE_QUEUE = List.of("-Xbatch", "-XX:TieredStopAtLevel=1");
+
     private ClassCache() {}
 
     /**
@@ -36,9 +39,7 @@ final class ClassCache {
         Path unfinished = work.resolve("cache");
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        if (args[0].startsWith("-XX:AOT")) {
-            command.addAll(PORTABLE_AOT);
-        }
+        command.addAll(args[0].startsWith("-XX:AOT") ? PORTABLE_AOT : EMPTY_COMPILE_QUEUE);
         command.addAll(List.of(
                 "-XX:+UseSerialGC",
                 args[0] + "=" + unfinished,

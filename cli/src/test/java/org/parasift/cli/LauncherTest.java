@@ -197,6 +197,20 @@ class LauncherTest {
         assertThat(storedClasses()).hasContent("x\n").hasSize(2);
     }
 
+    /** Java 17 would never compile a method that is queued for compilation in the archive. */
+    @ParameterizedTest
+    @ValueSource(strings = {"classify", "spark"})
+    void anArchiveIsWrittenWithoutBackgroundCompilation(String command) throws Exception {
+        Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"17\"\n");
+        launch(Map.of(), command);
+        Path arguments = root.resolve("jdk/bin/java.stored");
+        for (int i = 0; i < 600 && arguments.toFile().length() == 0; i++) {
+            Thread.sleep(50);
+        }
+        assertThat(arguments).content().contains("-XX:ArchiveClassesAtExit", "-Xbatch");
+        assertThat(root.resolve("jdk/bin/java.args")).content().doesNotContain("-Xbatch");
+    }
+
     @Test
     void java25GetsAnAotCacheUnlessTheUserControlsClassSharing() throws Exception {
         Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"25.0.3+9\"\n");
