@@ -6,15 +6,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import org.parasift.classify.internal.text.Punctuation;
 
 /** The second pass: reads the content of paragraphs, headings and table cells, and hides its syntax. */
 final class InlineReader {
-    private static final boolean[] SPECIAL = new boolean[128];
-
-    static {
-        "\\`*_[]<".chars().forEach(c -> SPECIAL[c] = true);
-    }
-
     private final Source source;
     private final List<Inline> inlines = new ArrayList<>();
     private final CodeSpans codeSpans;
@@ -98,14 +93,7 @@ final class InlineReader {
     }
 
     private int nextSpecial(int from, int end) {
-        char[] chars = source.chars;
-        for (int at = from; at < end; at++) {
-            char c = chars[at];
-            if (c < SPECIAL.length && SPECIAL[c]) {
-                return at;
-            }
-        }
-        return end;
+        return Punctuation.next(source.chars, from, end, Punctuation.INLINE_SYNTAX);
     }
 
     /** Reads what starts at {@code at}, and returns the offset after it. */

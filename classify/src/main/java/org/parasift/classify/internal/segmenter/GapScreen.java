@@ -8,8 +8,8 @@ import org.parasift.features.text.Chars;
  * Recognizes a paragraph that needs no division, without scoring all its gaps. Owned by one thread.
  *
  * <p>It reads only the first words and those around the ends of sentences, and adds up a few of the gap model's weights at
- * each gap. Where the sum is positive, the whole model scores the gap from the words nearby. Few paragraphs pass, but nearly
- * all of those that have attached boilerplate.
+ * each gap. Most sentences are rejected by their first word. Where the sum is high, the whole model scores the gap from the
+ * words nearby. Few paragraphs pass, but nearly all of those that have attached boilerplate.
  */
 final class GapScreen {
     // The columns of the gap model.
@@ -22,14 +22,21 @@ final class GapScreen {
     /** A gap may miss the margin by this much, because its score depends a little on the rest of the paragraph. */
     private static final double TOLERANCE = 1.5;
 
-    // Below these weights, the first words of a paragraph or of a later sentence show that it is story, as "He said"
-    // does.
+    // Below these weights, the first word of a paragraph or of a later sentence shows that it is story, as "But" does.
+    private static final float STORY_PARAGRAPH_WORD = -2;
+    private static final float STORY_SENTENCE_WORD = -1;
+
+    // The same for the first two words, such as "He said".
     private static final float STORY_PARAGRAPH = -3;
     private static final float STORY_SENTENCE = -1.5f;
+
+    /** Above this sum of weights, the whole model scores a gap. */
+    private static final float SUSPECT = 0.5f;
 
     private final GapModel model;
     private final GapModel.Scorer scorer;
     private final double threshold;
+    private final double breakThreshold;
     private final int headWords;
 
     /** The text, followed by a space. */
@@ -45,6 +52,7 @@ final class GapScreen {
         this.model = model;
         this.scorer = model.scorer();
         this.threshold = margins.attached() - TOLERANCE;
+        this.breakThreshold = Math.min(margins.sentence(), margins.unpunctuated()) - TOLERANCE;
         this.headWords = headWords;
         this.chars = new char[maxLength + 1];
     }
@@ -82,10 +90,13 @@ final class GapScreen {
     private boolean mayOpen(String text, int end, LinearWeights weights) {
         position = end;
         long first = readWord();
+        float sum = weights.weightOf(GapFeatures.wordAfter(first), OPENS);
+        if (sum < STORY_SENTENCE_WORD) {
+            return false;
+        }
         boolean isPlain = Chars.isLower(chars[position - 1]);
         long second = readWord();
-        float sum = weights.weightOf(GapFeatures.wordAfter(first), OPENS)
-                + weights.weightOf(GapFeatures.twoAfter(first, second), OPENS);
+        sum += weights.weightOf(GapFeatures.twoAfter(first, second), OPENS);
         if (isPlain) {
             sum += weights.weightOf(GapFeatures.secondAfter(second, Words.CAPITALIZED_SHAPE), OPENS);
         }
@@ -98,13 +109,16 @@ final class GapScreen {
         }
         sum += weights.weightOf(GapFeatures.wordBefore(readWord()), OPENS);
         // The model knows a credit such as (Xinhua/Wu Yue) only by its shape.
-        return (sum > 0 || chars[end + 1] == '(') && isEdge(text, Math.max(0, end - CONTEXT), end, OPENS);
+        return (sum > SUSPECT || chars[end + 1] == '(') && isEdge(text, Math.max(0, end - CONTEXT), end, OPENS);
     }
 
     /** Tests each gap among the first words by the word on each side, and by the first two of the sentence. */
     private boolean mayHaveHead(String text, LinearWeights weights) {
         position = 0;
         long before = readWord();
+        if (weights.weightOf(GapFeatures.opening(before, false), CLOSES) < STORY_PARAGRAPH_WORD) {
+            return false;
+        }
         float opening = 0;
         boolean startsSentence = true;
         for (int word = 1; word <= headWords && position < length; word++) {
@@ -122,7 +136,7 @@ final class GapScreen {
                 float sum = opening
                         + weights.weightOf(GapFeatures.wordBefore(before), CLOSES)
                         + weights.weightOf(GapFeatures.wordAfter(after), CLOSES);
-                if (sum > 0 && isEdge(text, 0, end, CLOSES)) {
+                if (sum > SUSPECT && isEdge(text, 0, end, CLOSES)) {
                     return true;
                 }
             }
@@ -173,7 +187,7 @@ final class GapScreen {
         for (int word = 1; word < words.size(); word++) {
             if (words.start(word) >= end) {
                 Gap gap = scorer.before(word, false);
-                return (column == OPENS ? gap.opens() : gap.closes()) >= threshold;
+                return (column == OPENS ? gap.opens() : gap.closes()) >= threshold && gap.lineBreak() >= breakThreshold;
             }
         }
         return true;

@@ -8,12 +8,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class PunctuationTest {
-    private static final String ALPHABET = "ab    .。«„“”'‘’\"|\t";
+    private static final String ALPHABET = "ab    .。«„“”'‘’\"|\t*[";
     private static final Map<Integer, Pattern> KINDS = Map.of(
             Punctuation.TERMINATOR, Pattern.compile("[.。]"),
             Punctuation.OTHER_QUOTE, Pattern.compile("[«„]"),
             Punctuation.CURLY_DOUBLE_QUOTE, Pattern.compile("[“”]"),
             Punctuation.SINGLE_QUOTE, Pattern.compile("['‘]"),
+            Punctuation.INLINE_SYNTAX, Pattern.compile("[*\\[]"),
             Punctuation.CELL_BORDER, Pattern.compile("[|\t]| {2}"));
 
     @Test
@@ -30,6 +31,20 @@ class PunctuationTest {
             assertThat(Punctuation.in(text.toString().toCharArray(), 1, 7))
                     .as("seed %d", seed)
                     .isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void theNextMarkIsFoundAtAnyOffsetOfARange() {
+        for (int mark = 0; mark < 12; mark++) {
+            char[] text = "a".repeat(12).toCharArray();
+            text[mark] = '.';
+            for (int from = 0; from <= text.length; from++) {
+                for (int to = from; to <= text.length; to++) {
+                    assertThat(Punctuation.next(text, from, to, Punctuation.TERMINATOR))
+                            .isEqualTo(mark >= from && mark < to ? mark : to);
+                }
+            }
         }
     }
 }
