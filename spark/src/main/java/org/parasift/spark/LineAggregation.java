@@ -81,6 +81,7 @@ final class LineAggregation {
                 .agg(count("*").as("articles"))
                 .where(col("articles").gt(1));
         Dataset<Row> weights = weights(lines, repeated);
+        UDF2<Long, Long, Long> originalsLast = ArticleLines::originalsLast;
         Dataset<Row> sites = lines.where(col("opensArticle"))
                 .join(weights, "article")
                 .groupBy("site")
@@ -93,7 +94,8 @@ final class LineAggregation {
                         count_distinct(col("variant")).as("variants"),
                         max("length").as("maxLength"),
                         min("occurrence").as("earliest"),
-                        max("occurrence").as("latest"))
+                        max(udf(originalsLast, DataTypes.LongType).apply(col("occurrence"), col("weight")))
+                                .as("latest"))
                 .join(sites, "site");
     }
 

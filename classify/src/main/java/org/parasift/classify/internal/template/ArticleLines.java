@@ -114,6 +114,11 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
         return TemplateKeys.mix(TemplateKeys.mix(hash, text.length()), site) >>> (Long.SIZE - FINGERPRINT_BITS);
     }
 
+    /** Returns an occurrence that is below those of original articles if its own article's weight shows it to be a copy. */
+    public static long originalsLast(long occurrence, long weight) {
+        return 2 * weight > UNIT ? occurrence : occurrence | Long.MIN_VALUE;
+    }
+
     /** Returns the fingerprint in a {@link Line#occurrence}. */
     static long fingerprintOf(long occurrence) {
         return occurrence & ((1L << FINGERPRINT_BITS) - 1);

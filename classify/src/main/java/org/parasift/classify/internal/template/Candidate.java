@@ -19,17 +19,29 @@ final class Candidate {
     private static final Place[] PLACES = Place.values();
 
     private final LineCounts counts;
-    private final int[] places = new int[PLACES.length];
+    private final Context originals = new Context();
+    private final Context copies = new Context();
     private String line = "";
     private long lineArticle;
     private int observations;
-    private int copies;
     private long logOdds;
-    private long overlap;
     private double lowestScore = 1;
     private int figures;
     private boolean figuresVary;
     private boolean headline;
+
+    /** How a line relates to the story, summed over observations. */
+    private static final class Context {
+        private final int[] places = new int[PLACES.length];
+        private long overlap;
+        private int observations;
+
+        void add(Observation seen) {
+            places[seen.place().ordinal()]++;
+            overlap += Math.round(SCALE * seen.overlap());
+            observations++;
+        }
+    }
 
     Candidate(LineCounts counts) {
         this.counts = counts;
@@ -37,10 +49,8 @@ final class Candidate {
 
     void observe(Observation seen) {
         boolean first = observations++ == 0;
-        places[seen.place().ordinal()]++;
-        copies += seen.inCopy() ? 1 : 0;
+        (seen.inCopy() ? copies : originals).add(seen);
         logOdds += Math.round(SCALE * logOdds(seen.score()));
-        overlap += Math.round(SCALE * seen.overlap());
         lowestScore = Math.min(lowestScore, seen.score());
         headline |= isHeadline(seen);
         int seenFigures = Figures.of(seen.line()).hashCode();
@@ -88,17 +98,24 @@ final class Candidate {
         return lowestScore;
     }
 
+    /** The story of a copy recurs too, so its extent is unknown. Copies therefore count only if there is no original. */
+    private Context context() {
+        return originals.observations > 0 ? originals : copies;
+    }
+
     /** Returns the mean {@link Observation#overlap}. */
     double overlap() {
-        return overlap / SCALE / observations;
+        Context context = context();
+        return context.overlap / SCALE / context.observations;
     }
 
     /** Returns the median place, or of two the one that is closer to the story. */
     Place place() {
+        Context context = context();
         int closer = 0;
         for (Place place : PLACES) {
-            closer += places[place.ordinal()];
-            if (2 * closer >= observations) {
+            closer += context.places[place.ordinal()];
+            if (2 * closer >= context.observations) {
                 return place;
             }
         }
@@ -107,7 +124,7 @@ final class Candidate {
 
     /** Returns whether at least half of the observations are {@link Observation#inCopy}. */
     boolean isInCopies() {
-        return 2 * copies >= observations;
+        return 2 * copies.observations >= observations;
     }
 
     /** Returns whether the observations differ in their {@link Figures}. */

@@ -158,7 +158,7 @@ public final class LineCounter implements Closeable {
             variants.add(line.variant());
             maxLength = Math.max(maxLength, line.length());
             earliest = Math.min(earliest, line.occurrence(fingerprint));
-            latest = Math.max(latest, line.occurrence(fingerprint));
+            latest = Math.max(latest, ArticleLines.originalsLast(line.occurrence(fingerprint), articleWeight));
         }
 
         LineCounts counts(long key, LineCounts.Site totals) {

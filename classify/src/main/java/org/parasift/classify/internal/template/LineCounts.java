@@ -11,7 +11,7 @@ import org.parasift.classify.Template.Match;
  * @param variants the number of distinct variants
  * @param maxLength the greatest length
  * @param earliest the smallest {@link ArticleLines.Line#occurrence}
- * @param latest the greatest one
+ * @param latest the greatest one, {@linkplain ArticleLines#originalsLast preferably of an original article}
  */
 public record LineCounts(
         Site site,

@@ -46,6 +46,17 @@ class LineCounterTest {
     }
 
     @Test
+    void oneExampleIsAnOriginalArticleEvenAmongManyCopies() throws IOException {
+        ArticleLines original = article("a", unique(0), "footer");
+        List<ArticleLines> articles = new ArrayList<>(List.of(original));
+        for (int story = 1; story <= 50; story++) {
+            articles.addAll(Collections.nCopies(2, article("a", unique(story), "footer")));
+        }
+        assertThat(count(articles)).singleElement().satisfies(footer -> assertThat(footer.examples())
+                .contains(original.fingerprint()));
+    }
+
+    @Test
     void sitesAreCountedSeparately() throws IOException {
         List<ArticleLines> articles = IntStream.range(0, 5)
                 .mapToObj(i -> article(i < 3 ? "https://www.a.example/" + i : "b.example", unique(i), "footer"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,23 @@ class TemplateRuleTest {
             Place place, double score, Template.Action stored, Template.Action earlier) {
         assertThat(decide(place, score, MANIFEST)).isEqualTo(stored);
         assertThat(decide(place, score, Map.of())).isEqualTo(earlier);
+    }
+
+    /** All lines of a copy recur, so each of them seems to be about its story. */
+    @Test
+    void anExampleInACopyDoesNotProtectAFooter() {
+        LineCounts.Site site = new LineCounts.Site("a.example", 40, 40 * ArticleLines.UNIT);
+        Candidate footer =
+                new Candidate(new LineCounts(site, 1, Template.Match.WORDS, 40, 38 * ArticleLines.UNIT, 1, 80, 1, 2));
+        String text = "The Courier has reported on the region since 1921, and is owned by its readers.";
+        footer.observe(new Observation(1, 1, text, 0.01, 1, Place.DETACHED, true));
+        assertThat(TemplateRule.decide(footer, TemplateThresholds.of(MANIFEST)).action())
+                .as("only copies")
+                .isEqualTo(Template.Action.AUTO);
+
+        footer.observe(new Observation(1, 2, text, 0.01, 0.1, Place.CLOSING, false));
+        assertThat(TemplateRule.decide(footer, TemplateThresholds.of(MANIFEST)).action())
+                .isEqualTo(Template.Action.DROP);
     }
 
     @ParameterizedTest
