@@ -47,6 +47,12 @@ class SlowDocCommands {
             Map.entry("bench spark.*", "$0 --mb 1"),
             Map.entry("parasift bench (?!endtoend|spark).*", "$0 --quick"));
 
+    /** Benchmarks that only {@code bench/README.md} lists, but that run on the synthetic data too. */
+    private static final List<String> BENCHMARKS = List.of(
+            "./parasift bench scraped --data DIR",
+            "./parasift bench language-id --data DIR",
+            "./parasift bench topic --data DIR");
+
     @TempDir
     static Path folder;
 
@@ -74,7 +80,7 @@ class SlowDocCommands {
     }
 
     static Stream<String> aCommandSucceeds() throws IOException {
-        return commands()
+        return Stream.concat(commands(), BENCHMARKS.stream())
                 .filter(command -> IN_CI.keySet().stream().noneMatch(command::matches))
                 .map(SlowDocCommands::shorter)
                 .distinct();
