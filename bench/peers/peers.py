@@ -204,7 +204,8 @@ def tables(
     text = (
         "Paragraphs of English news articles, model-labelled; unsure labels are excluded. The default labels are a test"
         " set of sites that were not used for training. They informed one setting, the margin that protects sentences"
-        " when a part of a line is removed. Parasift runs with `--any-topic`. C4 is datatrove's"
+        " when a part of a line is removed, and their texts helped to tune the quick test for lines that need dividing."
+        " Parasift runs with `--any-topic`. C4 is datatrove's"
         " `C4QualityFilter`. FineWeb is that filter without its punctuation rule, followed by `FineWebQualityFilter`."
         " Both select text for language models and also discard whole articles, which counts as dropping every"
         " paragraph. Intervals are 95%, from resampling sites. That understates the uncertainty of a score with few"

@@ -12,10 +12,10 @@ import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the accuracy of the built-in network on text that it was not trained on. */
+/** Measures the accuracy of the built-in network on the development sets and on its training data. */
 @Command(
         name = "quality",
-        header = "Measures the accuracy of the built-in network on text that it was not trained on.",
+        header = "Measures the accuracy of the built-in network.",
         description = "Scores the model on the development sites, spliced articles, the seeds and pages"
                 + " from other collections, and on its training data."
                 + " Writes quality.md, quality.html and quality.json.",

@@ -43,7 +43,7 @@ import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.cli.command.Verbs;
 
-/** The rules of docs/internals/architecture.md that neither Maven nor the compiler enforces. Each field is one rule. */
+/** The architecture rules that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("slow")
 @ArchTag("ci")

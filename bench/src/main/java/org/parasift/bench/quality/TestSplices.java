@@ -64,9 +64,6 @@ enum TestSplices {
     /** All kinds that are spam. */
     static final List<String> KINDS = List.of(UNRELATED, GEOPOLITICAL, TAIL, REPEATED);
 
-    /** The kinds that are prose from another article. */
-    static final List<String> PROSE = List.of(UNRELATED, GEOPOLITICAL);
-
     /** Its name in reports, and how it makes them, in a sentence. */
     final String title;
 

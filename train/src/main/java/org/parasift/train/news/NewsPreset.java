@@ -40,8 +40,8 @@ public final class NewsPreset {
             NewsSettings.USUAL.anySubject().cautious().selfTrained(0.1f).remembering();
 
     /**
-     * Drops what is more likely spam than not. The built-in model's threshold guarantees 99% on-topic recall, which a few hundred
-     * articles can only support by dropping far less; users who need a guarantee run {@code tune}.
+     * Drops what is more likely spam than not. A few hundred articles can guarantee a high on-topic recall only by
+     * dropping far less; users who need a guarantee run {@code tune}.
      */
     private static final DecisionPolicy POLICY = new DecisionPolicy(NewsData.SPAM, 0.2, 0.5);
 

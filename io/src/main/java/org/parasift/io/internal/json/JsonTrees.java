@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
- * Reads JSON trees. Objects of strings, constants and small integers need no {@link ObjectMapper}, whose creation takes
- * about 4% of the profile of cleaning one article.
+ * Reads JSON trees. Objects of strings, constants and small integers need no {@link ObjectMapper}, whose creation
+ * slows down start-up.
  */
 public final class JsonTrees {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

@@ -48,7 +48,7 @@ final class CodeVersion {
 
     /** The programs, the trained models, and two files whose relevant content is part of each stage's inputs. */
     private static final Pattern IGNORED = Pattern.compile(
-            "org/parasift/(cli|bench|spark)/.*|.*/(news\\.psm|markup.*\\.psm|built-in\\.properties|(training|network)-data\\.csv)");
+            "org/parasift/(cli|bench|spark)/.*|.*/(news\\.psm|markup.*\\.psm|built-in\\.properties|training-data\\.csv)");
 
     private static @Nullable String current;
 

@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 
@@ -34,20 +33,6 @@ public interface Codec<T> {
                 models.add(ModelFile.read(new ByteArrayInputStream(file)));
             }
             return models;
-        }
-    };
-
-    Codec<MarkupModel> MARKUP_MODEL = new Codec<>() {
-        @Override
-        public List<byte[]> encode(MarkupModel model) throws IOException {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            model.write(bytes);
-            return List.of(bytes.toByteArray());
-        }
-
-        @Override
-        public MarkupModel decode(List<byte[]> files) throws IOException {
-            return MarkupModel.read(new ByteArrayInputStream(files.get(0)));
         }
     };
 

@@ -17,8 +17,7 @@ import org.parasift.train.corpus.Sure;
  * Model-written paragraphs of kinds that are rare in the labelled data. Each kind is a file with one paragraph per line, which
  * may contain the placeholders of {@link Phrases}.
  *
- * <p>The paragraphs become rows of pseudo-sites. Cross-validation by site then holds them out like real text, so the second
- * stage learns how far to trust the text scores on wording that they have not seen.
+ * <p>The paragraphs become rows of pseudo-sites. Cross-validation by site then holds them out like real text.
  */
 public enum WrittenTexts {
     APPEALS(true),

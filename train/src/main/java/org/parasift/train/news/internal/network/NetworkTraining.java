@@ -113,7 +113,7 @@ public final class NetworkTraining {
         Supplier<NetworkRows> extractors = () -> new NetworkRows(parts, vectors);
         List<Sample> samples = NetworkSamples.of(data, extractors, settings);
         long units = samples.stream().mapToLong(sample -> sample.units().size()).sum();
-        progress.accept("training on " + units + " lines and pieces of " + samples.size() + " texts");
+        progress.accept("training on " + units + " units of " + samples.size() + " texts");
         return new Samples(samples, NetworkSamples.ofLastEpoch(data, extractors, settings));
     }
 
