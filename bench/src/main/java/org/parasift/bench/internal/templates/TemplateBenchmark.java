@@ -65,7 +65,9 @@ public final class TemplateBenchmark {
                         "English, development set",
                         describe(englishSites)
                                 + " The thresholds of the templates and of the counting rule were chosen on these lines, so"
-                                + " both results are optimistically biased. Two sites supply most of the boilerplate.",
+                                + " both results are optimistically biased. Two sites supply most of the boilerplate."
+                                + " `bench quality` reads these lines without their blank lines, and so scores the model"
+                                + " differently.",
                         bySite(englishSites)),
                 table(
                         "Other languages, development set",
