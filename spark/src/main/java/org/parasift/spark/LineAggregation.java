@@ -82,6 +82,7 @@ final class LineAggregation {
                 .where(col("articles").gt(1));
         Dataset<Row> weights = weights(lines, repeated);
         UDF2<Long, Long, Long> originalsLast = ArticleLines::originalsLast;
+        Column copiesFirst = udf(originalsLast, DataTypes.LongType).apply(col("occurrence"), col("weight"));
         Dataset<Row> sites = lines.where(col("opensArticle"))
                 .join(weights, "article")
                 .groupBy("site")
@@ -94,8 +95,8 @@ final class LineAggregation {
                         count_distinct(col("variant")).as("variants"),
                         max("length").as("maxLength"),
                         min("occurrence").as("earliest"),
-                        max(udf(originalsLast, DataTypes.LongType).apply(col("occurrence"), col("weight")))
-                                .as("latest"))
+                        max("occurrence").as("latest"),
+                        max(copiesFirst).as("latestOriginal"))
                 .join(sites, "site");
     }
 
@@ -121,7 +122,7 @@ final class LineAggregation {
                 asInt(row, "variants"),
                 asInt(row, "maxLength"),
                 asLong(row, "earliest"),
-                asLong(row, "latest"));
+                LineCounts.latest(asLong(row, "weight"), asLong(row, "latest"), asLong(row, "latestOriginal")));
     }
 
     private static int asInt(Row row, String column) {

@@ -114,7 +114,7 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
         return TemplateKeys.mix(TemplateKeys.mix(hash, text.length()), site) >>> (Long.SIZE - FINGERPRINT_BITS);
     }
 
-    /** Returns an occurrence that is below those of original articles if its own article's weight shows it to be a copy. */
+    /** Returns a sort key that ranks occurrences in copies below those in original articles, given the article's weight. */
     public static long originalsLast(long occurrence, long weight) {
         return 2 * weight > UNIT ? occurrence : occurrence | Long.MIN_VALUE;
     }

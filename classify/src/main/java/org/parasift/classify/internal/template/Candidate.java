@@ -19,11 +19,15 @@ final class Candidate {
     private static final Place[] PLACES = Place.values();
 
     private final LineCounts counts;
-    private final Context originals = new Context();
-    private final Context copies = new Context();
+    private final Context certain = new Context();
+
+    /** The story of a copy recurs too, so a line that seems to lie beyond it may not. */
+    private final Context beyondCopies = new Context();
+
     private String line = "";
     private long lineArticle;
     private int observations;
+    private int copies;
     private long logOdds;
     private double lowestScore = 1;
     private int figures;
@@ -49,7 +53,9 @@ final class Candidate {
 
     void observe(Observation seen) {
         boolean first = observations++ == 0;
-        (seen.inCopy() ? copies : originals).add(seen);
+        boolean isBeyondStory = seen.place() == Place.CLOSING || seen.place() == Place.DETACHED;
+        (seen.inCopy() && isBeyondStory ? beyondCopies : certain).add(seen);
+        copies += seen.inCopy() ? 1 : 0;
         logOdds += Math.round(SCALE * logOdds(seen.score()));
         lowestScore = Math.min(lowestScore, seen.score());
         headline |= isHeadline(seen);
@@ -98,9 +104,8 @@ final class Candidate {
         return lowestScore;
     }
 
-    /** The story of a copy recurs too, so its extent is unknown. Copies therefore count only if there is no original. */
     private Context context() {
-        return originals.observations > 0 ? originals : copies;
+        return certain.observations > 0 ? certain : beyondCopies;
     }
 
     /** Returns the mean {@link Observation#overlap}. */
@@ -124,7 +129,7 @@ final class Candidate {
 
     /** Returns whether at least half of the observations are {@link Observation#inCopy}. */
     boolean isInCopies() {
-        return 2 * copies.observations >= observations;
+        return 2 * copies >= observations;
     }
 
     /** Returns whether the observations differ in their {@link Figures}. */

@@ -149,6 +149,7 @@ public final class LineCounter implements Closeable {
         private int maxLength;
         private long earliest = Long.MAX_VALUE;
         private long latest = Long.MIN_VALUE;
+        private long latestOriginal = Long.MIN_VALUE;
 
         void add(Line line, int articleSite, long articleWeight, long fingerprint) {
             match = line.match();
@@ -158,11 +159,14 @@ public final class LineCounter implements Closeable {
             variants.add(line.variant());
             maxLength = Math.max(maxLength, line.length());
             earliest = Math.min(earliest, line.occurrence(fingerprint));
-            latest = Math.max(latest, ArticleLines.originalsLast(line.occurrence(fingerprint), articleWeight));
+            latest = Math.max(latest, line.occurrence(fingerprint));
+            latestOriginal =
+                    Math.max(latestOriginal, ArticleLines.originalsLast(line.occurrence(fingerprint), articleWeight));
         }
 
         LineCounts counts(long key, LineCounts.Site totals) {
-            return new LineCounts(totals, key, match, articles, weight, variants.size(), maxLength, earliest, latest);
+            long last = LineCounts.latest(weight, latest, latestOriginal);
+            return new LineCounts(totals, key, match, articles, weight, variants.size(), maxLength, earliest, last);
         }
     }
 }

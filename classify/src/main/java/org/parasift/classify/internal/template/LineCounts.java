@@ -11,7 +11,7 @@ import org.parasift.classify.Template.Match;
  * @param variants the number of distinct variants
  * @param maxLength the greatest length
  * @param earliest the smallest {@link ArticleLines.Line#occurrence}
- * @param latest the greatest one, {@linkplain ArticleLines#originalsLast preferably of an original article}
+ * @param latest the greatest one; see {@link #latest(long, long, long)}
  */
 public record LineCounts(
         Site site,
@@ -29,6 +29,9 @@ public record LineCounts(
     /** The weight that these articles must have: less means that they are copies of one story. */
     public static final long MIN_WEIGHT = ArticleLines.UNIT * 6 / 5;
 
+    /** A line in fewer distinct stories may belong to versions of one. */
+    private static final int FEW_STORIES = 2;
+
     /** Longer lines are never templates. */
     private static final int MAX_LENGTH = 4000;
 
@@ -42,6 +45,19 @@ public record LineCounts(
      * @param weight the sum of their weights
      */
     public record Site(String name, int articles, long weight) {}
+
+    /**
+     * Selects a line's last example, given its weight and the greatest occurrence without and with
+     * {@link ArticleLines#originalsLast}. Only an original shows where a footer lies, but only a copy shows that a line belongs
+     * to an updated story.
+     */
+    public static long latest(long weight, long ofAll, long ofOriginals) {
+        return isInFewStories(weight) ? ofAll : ofOriginals;
+    }
+
+    static boolean isInFewStories(long weight) {
+        return weight < FEW_STORIES * ArticleLines.UNIT;
+    }
 
     /** Returns the fingerprints of the articles to observe. A teaser comes earliest in the article whose headline it is. */
     LongStream examples() {

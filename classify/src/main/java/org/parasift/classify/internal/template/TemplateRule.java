@@ -24,9 +24,6 @@ final class TemplateRule {
     /** A background sentence rarely ends this fraction of a site's stories. */
     private static final double FOOTER_FRACTION = 0.75;
 
-    /** A line in fewer distinct stories may belong to versions of one. */
-    private static final int FEW_STORIES = 2;
-
     /** Sub-headings, datelines and stock sentences are shorter than this. */
     private static final int LONG_CHARS = 70;
 
@@ -70,7 +67,7 @@ final class TemplateRule {
         if (line.place() == Place.PROMPT
                 || line.place() == Place.TABLE
                 || (thresholds.isEmpty() && isSeparator(line))
-                || (isInFewStories(line.counts()) && line.isInCopies())) {
+                || (LineCounts.isInFewStories(line.counts().weight()) && line.isInCopies())) {
             return true;
         }
         if (line.counts().match() != Match.WORDS) {
@@ -170,10 +167,6 @@ final class TemplateRule {
             return isInFraction(line.counts(), FREQUENT_FRACTION);
         }
         return line.counts().maxLength() >= LONG_CHARS && isInFraction(line.counts(), FOOTER_FRACTION);
-    }
-
-    private static boolean isInFewStories(LineCounts counts) {
-        return counts.weight() < FEW_STORIES * ArticleLines.UNIT;
     }
 
     private static boolean isInFraction(LineCounts counts, double fraction) {

@@ -57,6 +57,15 @@ class LineCounterTest {
     }
 
     @Test
+    void aLineOfAnUpdatedStoryIsAlsoObservedInAnEarlyVersion() throws IOException {
+        ArticleLines first = article("a", "Talks begin", unique(1));
+        ArticleLines second = article("a", "Talks stall", unique(1), unique(2));
+        ArticleLines third = article("a", "Talks fail", unique(1), unique(2), unique(3), unique(4), unique(5));
+        assertThat(count(List.of(first, second, third))).singleElement().satisfies(line -> assertThat(line.examples())
+                .containsExactly(third.fingerprint(), first.fingerprint()));
+    }
+
+    @Test
     void sitesAreCountedSeparately() throws IOException {
         List<ArticleLines> articles = IntStream.range(0, 5)
                 .mapToObj(i -> article(i < 3 ? "https://www.a.example/" + i : "b.example", unique(i), "footer"))

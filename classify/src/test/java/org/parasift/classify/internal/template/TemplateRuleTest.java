@@ -57,6 +57,17 @@ class TemplateRuleTest {
                 .isEqualTo(Template.Action.DROP);
     }
 
+    @Test
+    void aSubHeadingOfASeriesStaysProtectedIfItEndsOneOriginal() {
+        LineCounts.Site site = new LineCounts.Site("a.example", 40, 40 * ArticleLines.UNIT);
+        Candidate heading =
+                new Candidate(new LineCounts(site, 1, Template.Match.WORDS, 40, 20 * ArticleLines.UNIT, 1, 20, 1, 2));
+        heading.observe(new Observation(1, 1, "What comes next", 0.01, 0, Place.PROMPT, true));
+        heading.observe(new Observation(1, 2, "What comes next", 0.01, 0, Place.CLOSING, false));
+        assertThat(TemplateRule.decide(heading, TemplateThresholds.of(MANIFEST)).action())
+                .isEqualTo(Template.Action.AUTO);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "0.1 0.2", "0.1 0.2 2", "0.1 NaN 0.5", "a b c"})
     void aMalformedEntryIsRefused(String entry) {
