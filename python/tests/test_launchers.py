@@ -245,3 +245,13 @@ def jvm_options(words: list[str]) -> set[str]:
     """Selects the JVM options of a command line, without the properties that describe the installation."""
     before_jar = words[: words.index("-jar")]
     return {word for word in before_jar if word.startswith(("-", "@")) and not word.startswith("-Dparasift.")}
+
+
+@pytest.mark.parametrize("name", ["portable_aot", "empty_compile_queue"])
+def test_a_class_cache_is_written_with_the_same_options(name: str) -> None:
+    """Python and Windows leave the writing to ClassCache."""
+    shell = (PROJECT / "dist/src/main/lib/start.sh").read_text(encoding="utf-8")
+    java = (PROJECT / "cli/src/main/java/org/parasift/cli/ClassCache.java").read_text(encoding="utf-8")
+    (in_shell,) = re.findall(rf"^{name}='(.*)'$", shell, re.MULTILINE)
+    (in_java,) = re.findall(rf"{name.upper()} =\s+List\.of\((.*?)\);", java, re.DOTALL)
+    assert re.findall(r'"(.*?)"', in_java) == in_shell.split()

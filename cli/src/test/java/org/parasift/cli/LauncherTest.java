@@ -204,9 +204,7 @@ class LauncherTest {
         Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"17\"\n");
         launch(Map.of(), command);
         Path arguments = root.resolve("jdk/bin/java.stored");
-        for (int i = 0; i < 600 && arguments.toFile().length() == 0; i++) {
-            Thread.sleep(50);
-        }
+        storedClassesIn(command.equals("spark") ? "spark" : "cli");
         assertThat(arguments).content().contains("-XX:ArchiveClassesAtExit", "-Xbatch");
         assertThat(root.resolve("jdk/bin/java.args")).content().doesNotContain("-Xbatch");
     }
@@ -260,11 +258,15 @@ class LauncherTest {
 
     /** The archive beside the jar that is not among the known ones. It is made in the background. */
     private Path storedClasses(Path... known) throws Exception {
+        return storedClassesIn("cli", known);
+    }
+
+    private Path storedClassesIn(String module, Path... known) throws Exception {
         Set<Path> names = Stream.of(known).map(Path::getFileName).collect(Collectors.toSet());
         List<Path> found = List.of();
         for (int i = 0; i < 600 && (found.size() != 1 || found.get(0).toString().endsWith(".new")); i++) {
             Thread.sleep(50);
-            try (var files = Files.list(root.toRealPath().resolve("cli/target"))) {
+            try (var files = Files.list(root.toRealPath().resolve(module + "/target"))) {
                 found = files.filter(file -> file.toString().contains(".jar-") && !names.contains(file.getFileName()))
                         .toList();
             }

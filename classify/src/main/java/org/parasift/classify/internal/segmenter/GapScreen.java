@@ -91,7 +91,9 @@ final class GapScreen {
         position = end;
         long first = readWord();
         float sum = weights.weightOf(GapFeatures.wordAfter(first), OPENS);
-        if (sum < STORY_SENTENCE_WORD) {
+        // The model knows a credit such as (Xinhua/Wu Yue) only by its shape.
+        boolean mayBeCredit = chars[end + 1] == '(';
+        if (sum < STORY_SENTENCE_WORD && !mayBeCredit) {
             return false;
         }
         boolean isPlain = Chars.isLower(chars[position - 1]);
@@ -108,8 +110,7 @@ final class GapScreen {
             position--;
         }
         sum += weights.weightOf(GapFeatures.wordBefore(readWord()), OPENS);
-        // The model knows a credit such as (Xinhua/Wu Yue) only by its shape.
-        return (sum > SUSPECT || chars[end + 1] == '(') && isEdge(text, Math.max(0, end - CONTEXT), end, OPENS);
+        return (sum > SUSPECT || mayBeCredit) && isEdge(text, Math.max(0, end - CONTEXT), end, OPENS);
     }
 
     /** Tests each gap among the first words by the word on each side, and by the first two of the sentence. */

@@ -72,7 +72,7 @@ public final class Punctuation {
     public static int next(char[] chars, int from, int to, int flag) {
         byte[] table = FLAGS;
         int at = from;
-        // Four characters share one branch. The search for inline syntax takes 0.2% of cleaning news instead of 0.5%.
+        // Four characters share one branch. In a profile of clean, finding inline syntax takes 0.2%, not 0.5%.
         while (at < to - 3
                 && ((table[chars[at]] | table[chars[at + 1]] | table[chars[at + 2]] | table[chars[at + 3]]) & flag)
                         == 0) {
