@@ -204,8 +204,9 @@ final class DocFiles {
         StringBuilder lines = new StringBuilder();
         for (String language : languages) {
             for (int a = 0; a < 24; a++) {
-                lines.append("{\"language\": \"%s\", \"document\": \"d%s\", \"topic\": \"t%s\", \"text\": \"%s\"}\n"
-                        .formatted(language, a, a % 3, String.join("\\n", story(random, a))));
+                lines.append(
+                        "{\"id\": \"d%2$s-%1$s\", \"language\": \"%s\", \"document\": \"d%s\", \"topic\": \"t%s\", \"text\": \"%s\"}\n"
+                                .formatted(language, a, a % 3, String.join("\\n", story(random, a))));
             }
         }
         return lines.toString();
