@@ -76,7 +76,8 @@ class DeferredPartsTest {
 
     @Test
     void aFileWithADamagedOptionalPartIsRefusedWhenItIsRead() {
-        assertThatThrownBy(() -> ModelFile.parse(withDamagedOtherLanguages()))
+        byte[] damaged = withDamagedOtherLanguages();
+        assertThatThrownBy(() -> ModelFile.parse(damaged))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessage("section 'XRK1' is unknown to this version");
     }
