@@ -118,7 +118,7 @@ class CompareDevelopmentTest {
             assertThat(metric(set, "on-topic recall").path("conclusion").asText())
                     .isEqualTo("undecided");
         }
-        assertThat(result.path("sets")).hasSize(23);
+        assertThat(result.path("sets")).hasSize(27);
         assertThat(result.path("speed").findValuesAsText("unit")).containsExactly("MB/s", "MB/s", "ms");
     }
 
@@ -136,6 +136,48 @@ class CompareDevelopmentTest {
         assertThat(values(metric(named("Statements, wrapped"), "damaged texts")))
                 .endsWith(10.0);
         assertThat(table).contains("Translated news (languages/ntrex-dev.jsonl.xz): 13 articles, 2 documents\n");
+    }
+
+    @Test
+    void scoresEachGenreSeparately() {
+        JsonNode posts = named("Genre, post");
+        assertThat(posts.path("articles").asInt()).isEqualTo(2);
+        assertThat(metric(posts, "characters kept").path("difference").asDouble())
+                .isNegative();
+        assertThat(values(metric(posts, "damaged texts"))).containsExactly(0.0, 0.0);
+        assertThat(values(metric(posts, "emptied texts"))).containsExactly(0.0, 1.0);
+        assertThat(posts.path("damagedOnlyByB").findValuesAsText("id")).containsExactly("a1");
+
+        JsonNode blogs = named("Genre, live blog");
+        assertThat(values(metric(blogs, "damaged texts"))).endsWith(1.0);
+        assertThat(values(metric(blogs, "emptied texts"))).containsExactly(0.0, 0.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"English sites", "More sites"})
+    void scoresOneCopyOfTheStoryPerNotice(String name) {
+        JsonNode set = named(name + ", notices");
+
+        assertThat(set.path("articles").asInt()).isEqualTo(2 * ARTICLES);
+        assertThat(set.path("sites").asInt()).isEqualTo(ARTICLES);
+        assertThat(values(metric(set, "notices removed"))).endsWith(1.0);
+        assertThat(set.findValuesAsText("name")).doesNotContain("byline removed");
+        assertThat(values(metric(set, "on-topic recall"))).containsExactly(1.0, 1.0);
+        assertThat(values(metric(set, "story characters kept"))).containsExactly(1.0, 1.0);
+    }
+
+    @Test
+    void scoresTheNoticesOfUnlicensedArticlesByKind() throws IOException {
+        DevelopmentFiles.sites(data, "source");
+        String prose = "The minister said that sanctions and troops at border would end ceasefire talks. ".repeat(3);
+        String labels = Files.readString(data.resolve("source-labels.csv")).replace(DevelopmentFiles.NOTICE, prose);
+        write(data, FRESH, labels.replace(",sure,", ",licence,").replace(",yes,", ",none,"));
+
+        JsonNode set = find(json(keepingAll(), strong).path("sets"), "name", "English articles, notices");
+
+        assertThat(values(metric(set, "notices removed"))).containsExactly(0.0, 0.5);
+        assertThat(values(metric(set, "promo removed"))).containsExactly(0.0, 1.0);
+        assertThat(values(metric(set, "furniture removed"))).containsExactly(0.0, 0.0);
     }
 
     @Test
@@ -268,7 +310,7 @@ class CompareDevelopmentTest {
         oneThread.shutdown();
 
         assertThat(again.path("sets"))
-                .hasSize(8)
+                .hasSize(9)
                 .allMatch(set -> set.equals(named(set.path("name").asText())));
     }
 
@@ -383,7 +425,7 @@ class CompareDevelopmentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({PAGES, TOPICS, HTML, "statements.jsonl.xz", "articles-raw.jsonl.gz"})
+    @CsvSource({PAGES, TOPICS, HTML, "statements.jsonl.xz", "genres.jsonl.xz", "articles-raw.jsonl.gz"})
     void aDamagedFileIsAnErrorThatNamesIt(String file) throws IOException {
         write(data, FRESH, HEADER + rows("fresh", "none"));
         write(data, file, "{\"id\": \n");

@@ -46,6 +46,7 @@ final class DevelopmentFiles {
         sites(folder, "languages/more-sites");
         write(folder, "statements.jsonl.xz", stories(ARTICLES));
         write(folder, "languages/ntrex-dev.jsonl.xz", stories(4 * ARTICLES));
+        write(folder, "genres.jsonl.xz", genres());
         scraped(folder, number -> "s" + number + ".example");
         return folder;
     }
@@ -64,7 +65,8 @@ final class DevelopmentFiles {
             articles.append(article.put("text", String.join("\n", texts))).append('\n');
             for (int index = 0; number < ARTICLES && index < texts.size(); index++) {
                 String label = index < 4 ? "on-topic" : "spam";
-                labels.append(String.join(",", "a" + number, "" + index, label, "", "yes", site, texts.get(index)));
+                String kind = index < 4 ? "" : List.of("promo", "furniture").get(index - 4);
+                labels.append(String.join(",", "a" + number, "" + index, label, kind, "yes", site, texts.get(index)));
                 labels.append('\n');
             }
         }
@@ -78,6 +80,17 @@ final class DevelopmentFiles {
         return lines(count, number -> record(number)
                 .put("document", "d" + number % 2)
                 .put("text", sentence(POLITICS, random) + ("\n" + NOTICE).repeat(number == 0 ? 20 : 2)));
+    }
+
+    /** Returns three posts (prose, the notice and a blank one), and a live blog that ends in 20 lines like the notice. */
+    static String genres() {
+        String prose = sentence(POLITICS, new Random(6));
+        String entries =
+                IntStream.range(0, 20).mapToObj(n -> "\n" + NOTICE + " " + n).collect(Collectors.joining());
+        List<String> texts = List.of(prose, NOTICE, " ", prose + entries);
+        return lines(texts.size(), number -> record(number)
+                .put("genre", number < 3 ? "post" : "live blog")
+                .put("text", texts.get(number)));
     }
 
     /** Writes two scrapers' texts of 16 pages. Each story ends in lines like the notice. */

@@ -34,6 +34,8 @@ public record DevelopmentComparison(
             new ParagraphSet("English articles", "fresh-articles.csv", Rows.UNLICENSED);
     private static final ParagraphSet ENGLISH_SITES =
             new ParagraphSet("English sites", "english-sites-labels.csv", Rows.ALL);
+    private static final ParagraphSet OTHER_LANGUAGES =
+            new ParagraphSet("Other languages", "languages/sites-dev-labels.csv", Rows.ALL);
     private static final ParagraphSet MORE_SITES =
             new ParagraphSet("More sites", "languages/more-sites-labels.csv", Rows.ALL);
     private static final String ENGLISH_ARTICLES = "english-sites.jsonl.xz";
@@ -45,11 +47,16 @@ public record DevelopmentComparison(
                     FRESH,
                     ENGLISH_SITES,
                     new ParagraphSet("English page text", "pages-eval.csv", Rows.ALL_BY_SOURCE),
-                    new ParagraphSet("Other languages", "languages/sites-dev-labels.csv", Rows.ALL),
+                    OTHER_LANGUAGES,
                     MORE_SITES,
                     new StorySet("Statements", "statements.jsonl.xz", "article", 1, List.of(Layout.values())),
                     new StorySet(
                             "Translated news", "languages/ntrex-dev.jsonl.xz", "document", 4, List.of(Layout.AS_FOUND)),
+                    new GenreSet("genres.jsonl.xz"),
+                    new MovedNoticeSet(FRESH),
+                    new MovedNoticeSet(ENGLISH_SITES),
+                    new MovedNoticeSet(OTHER_LANGUAGES),
+                    new MovedNoticeSet(MORE_SITES),
                     new SplicedSet(ENGLISH_SITES, ENGLISH_ARTICLES),
                     new SplicedSet(MORE_SITES, MORE_ARTICLES),
                     new JoinedSet(FRESH),
@@ -105,11 +112,11 @@ public record DevelopmentComparison(
                     .toList();
             missing.forEach(file -> skipped.add(new Skipped(file, MISSING)));
             if (missing.isEmpty()) {
-                progress.accept("scoring   " + set.files().get(0));
-                List<SetResult> own = set.compare(folder, models, seed, notices);
-                results.addAll(own);
-                if (own.isEmpty()) {
-                    skipped.add(new Skipped(set.files().get(0), TOO_FEW));
+                String file = set.files().get(0);
+                progress.accept("scoring   " + file);
+                results.addAll(set.compare(folder, models, seed, notices));
+                if (results.stream().noneMatch(result -> result.file().equals(file))) {
+                    skipped.add(new Skipped(file, TOO_FEW));
                 }
             }
         }

@@ -1,6 +1,8 @@
 package org.parasift.train.news.internal.development;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
@@ -27,14 +29,10 @@ final class LineMetrics {
 
     /** Returns the metrics of rows that have both labels. */
     static List<Metric> of(UnseenRows rows, ModelPair models, long seed) {
-        List<Line> a = clean(rows, models.a());
-        List<Line> b = clean(rows, models.b());
-        List<Observation<Line>> lines = IntStream.range(0, a.size())
-                .mapToObj(i -> new Observation<>(rows.sites().of(a.get(i).row()), a.get(i), b.get(i)))
-                .toList();
+        List<Observation<Line>> lines = cleanWithBoth(rows, models);
         PairedPredictions predictions = new PairedPredictions(
-                a.stream().map(Line::prediction).toList(),
-                b.stream().map(Line::prediction).toList(),
+                lines.stream().map(pair -> pair.a().prediction).toList(),
+                lines.stream().map(pair -> pair.b().prediction).toList(),
                 rows.sites());
         PairedComparison comparison = predictions.compare(seed);
         return List.of(
@@ -48,6 +46,36 @@ final class LineMetrics {
                 Metrics.fraction("story characters kept", Kind.STORY, storyChars(lines), seed),
                 Metrics.meanOfSites("spam recall per site", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
                 Metric.averagePrecision(comparison));
+    }
+
+    /** Returns the removal of spam, overall and for each of the {@code kinds} that occurs, and the story that is kept. */
+    static List<Metric> ofNotices(UnseenRows rows, List<String> kinds, ModelPair models, long seed) {
+        List<Observation<Line>> lines = cleanWithBoth(rows, models);
+        List<Metric> metrics = new ArrayList<>();
+        metrics.add(Metrics.mean("notices removed", Kind.OTHER, hits(lines, NewsData::isSpam), seed));
+        for (String kind : kinds) {
+            List<Observation<Double>> hits = hits(lines, row -> row.kind().equals(kind));
+            if (!hits.isEmpty()) {
+                metrics.add(Metrics.mean(kind + " removed", Kind.OTHER, hits, seed));
+            }
+        }
+        metrics.add(Metrics.mean("on-topic recall", Kind.STORY, hits(lines, row -> !NewsData.isSpam(row)), seed));
+        metrics.add(Metrics.fraction("story characters kept", Kind.STORY, storyChars(lines), seed));
+        return metrics;
+    }
+
+    private static List<Observation<Double>> hits(List<Observation<Line>> lines, Predicate<Example> selected) {
+        return Observation.values(
+                lines.stream().filter(pair -> selected.test(pair.a().row())).toList(),
+                line -> line.prediction.isWrong() ? 0 : 1);
+    }
+
+    private static List<Observation<Line>> cleanWithBoth(UnseenRows rows, ModelPair models) {
+        List<Line> a = clean(rows, models.a());
+        List<Line> b = clean(rows, models.b());
+        return IntStream.range(0, a.size())
+                .mapToObj(i -> new Observation<>(rows.sites().of(a.get(i).row()), a.get(i), b.get(i)))
+                .toList();
     }
 
     private static List<Line> clean(UnseenRows rows, ComparedModel model) {

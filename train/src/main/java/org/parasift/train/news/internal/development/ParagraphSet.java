@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -82,12 +83,12 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
     }
 
     private static Corpus readUnlicensed(Path path) throws IOException {
-        // The licence is read in place of the kind, which no metric uses.
-        Corpus corpus = CorpusReader.readCsv(path, columns("licence", "site"));
-        return corpus.without(corpus.examples().stream()
+        // A corpus has no licences, so a first pass reads them in place of the kinds.
+        Set<String> licensed = CorpusReader.readCsv(path, columns("licence", "site")).examples().stream()
                 .filter(row -> !row.kind().equals("none"))
                 .map(row -> row.article().id())
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet());
+        return CorpusReader.readCsv(path, CsvColumns.USUAL).without(licensed);
     }
 
     private static CsvColumns columns(String kind, String site) {

@@ -8,13 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.SamplingUnits;
-import org.parasift.train.corpus.Sure;
 import org.parasift.train.io.Notices;
 import org.parasift.train.markup.JsonLines;
-import org.parasift.train.news.NewsData;
 import org.parasift.train.news.internal.measures.SplicedArticle;
 
 /**
@@ -70,10 +66,7 @@ record SplicedSet(ParagraphSet source, String file) implements DevelopmentSet {
         List<Story> stories = new ArrayList<>();
         for (List<Example> article : rows.articles()) {
             String id = article.get(0).article().id();
-            List<String> lines = article.stream()
-                    .filter(row -> row.sure() == Sure.YES && !NewsData.isSpam(row))
-                    .map(Example::text)
-                    .toList();
+            List<String> lines = UnseenRows.storyLines(article);
             stories.add(new Story(
                     id, rows.sites().of(article.get(0)), headers.getOrDefault(id, new Header("", "")), lines));
         }
@@ -99,18 +92,7 @@ record SplicedSet(ParagraphSet source, String file) implements DevelopmentSet {
                 siteOf.put(id, host.site);
             }
         }
-        Corpus labelled = source.corpus();
-        Corpus corpus = new Corpus(
-                labelled.name(),
-                labelled.file(),
-                false,
-                rows.stream().map(Example::article).distinct().toList(),
-                rows,
-                labelled.hashes(),
-                0);
-        return rows.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new UnseenRows(corpus, source.overlap(), new SamplingUnits("site", siteOf)));
+        return source.derive(rows, siteOf);
     }
 
     private static List<Example> splice(String id, Story host, List<List<String>> teasers) {

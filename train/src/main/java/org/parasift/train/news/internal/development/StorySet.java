@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 import org.parasift.train.io.Notices;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.development.CleanedTexts.Text;
-import org.parasift.train.news.internal.development.Metric.Fraction;
-import org.parasift.train.news.internal.development.Metric.Kind;
 import org.parasift.train.news.internal.measures.StoryCounter;
 import org.parasift.train.news.internal.measures.StoryCounter.Counts;
 
@@ -80,8 +78,8 @@ record StorySet(String title, String file, String unit, int step, List<Layout> l
                             StoryCounter::countWords,
                             models))
                     .toList());
-            results.add(
-                    texts.result(title + layout.suffix, file, unit, overlap, List.of(wordsKept(texts, seed)), seed));
+            Metric kept = texts.storyKept("words kept", seed);
+            results.add(texts.result(title + layout.suffix, file, unit, overlap, List.of(kept), seed));
         }
         return results;
     }
@@ -97,13 +95,5 @@ record StorySet(String title, String file, String unit, int step, List<Layout> l
             }
         });
         return stories.stream().filter(story -> story.words.story() > 0).toList();
-    }
-
-    private static Metric wordsKept(CleanedTexts texts, long seed) {
-        List<Observation<Fraction>> words = texts.observations().stream()
-                .map(pair -> pair.map(
-                        text -> new Fraction(text.after().story(), text.before().story())))
-                .toList();
-        return Metrics.fraction("words kept", Kind.STORY, words, seed);
     }
 }

@@ -1,11 +1,13 @@
 package org.parasift.train.news.internal.development;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.corpus.Sure;
 import org.parasift.train.news.NewsData;
 
 /** The labelled rows of a set without near-duplicates of training articles, unless the whole set is training data. */
@@ -21,6 +23,34 @@ record UnseenRows(Corpus corpus, TrainingOverlap overlap, SamplingUnits sites) {
     /** Returns the scored rows of each article. */
     List<List<Example>> articles() {
         return List.copyOf(Example.byArticle(corpus.counted()).values());
+    }
+
+    /** Returns the lines of an article that are certainly story. */
+    static List<String> storyLines(List<Example> article) {
+        return article.stream()
+                .filter(row -> row.sure() == Sure.YES && !NewsData.isSpam(row))
+                .map(Example::text)
+                .toList();
+    }
+
+    /**
+     * Returns a set of articles that were built from these, or empty if there are none.
+     *
+     * @param siteOf the number of each new article's site, by its ID
+     */
+    Optional<UnseenRows> derive(List<Example> rows, Map<String, Integer> siteOf) {
+        if (rows.isEmpty()) {
+            return Optional.empty();
+        }
+        Corpus derived = new Corpus(
+                corpus.name(),
+                corpus.file(),
+                false,
+                rows.stream().map(Example::article).distinct().toList(),
+                rows,
+                corpus.hashes(),
+                0);
+        return Optional.of(new UnseenRows(derived, overlap, new SamplingUnits("site", siteOf)));
     }
 
     SetResult result(String title, String file, List<Metric> metrics) {

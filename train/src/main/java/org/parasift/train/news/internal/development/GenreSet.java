@@ -1,0 +1,79 @@
+package org.parasift.train.news.internal.development;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.parasift.train.io.Notices;
+import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.development.CleanedTexts.Damage;
+import org.parasift.train.news.internal.development.CleanedTexts.Text;
+import org.parasift.train.news.internal.measures.Retention;
+import org.parasift.train.news.internal.measures.StoryCounter.Counts;
+
+/** Unlabelled texts that are almost entirely story, with one result per genre. They are resampled by article. */
+record GenreSet(String file) implements DevelopmentSet {
+    static final Damage DAMAGE = new Damage(GenreSet::isDamaged, "emptied texts", text -> text.storyKept() < 0.1);
+
+    /** A short post may lose a date or a sign-off without being damaged. */
+    private static final int TOLERATED_CHARS = 300;
+
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+    private static final Pattern WHITESPACE = Pattern.compile("(?U)\\s+");
+
+    private record Story(String id, String text, Counts characters) {}
+
+    @Override
+    public List<String> files() {
+        return List.of(file);
+    }
+
+    @Override
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+        Map<String, String> hashes = new HashMap<>();
+        Map<String, List<Story>> genres = read(folder.resolve(file), hashes);
+        TrainingOverlap overlap = TrainingOverlap.ofFile(hashes, models);
+        List<SetResult> results = new ArrayList<>();
+        genres.forEach((genre, stories) -> {
+            List<Text> cleaned = stories.parallelStream()
+                    .map(story -> Text.clean(story.id, story.id, story.text, story.characters, GenreSet::count, models))
+                    .toList();
+            CleanedTexts texts = new CleanedTexts(cleaned, DAMAGE);
+            Metric kept = texts.storyKept("characters kept", seed);
+            results.add(texts.result("Genre, " + genre, file, "article", overlap, List.of(kept), seed));
+        });
+        return results;
+    }
+
+    private static Map<String, List<Story>> read(Path path, Map<String, String> hashes) throws IOException {
+        Map<String, List<Story>> genres = new TreeMap<>();
+        JsonLines.read(path, List.of("id", "genre", "text"), hashes, (json, line) -> {
+            String text = json.path("text").asText();
+            Story story = new Story(json.path("id").asText(), text, count(text));
+            if (story.characters.story() > 0) {
+                genres.computeIfAbsent(json.path("genre").asText(), genre -> new ArrayList<>())
+                        .add(story);
+            }
+        });
+        return genres;
+    }
+
+    /** Counts the code points other than whitespace. A repeated line counts once, so removing a repeat is no loss. */
+    static Counts count(String text) {
+        int characters = LINE_BREAK
+                .splitAsStream(text)
+                .map(line -> WHITESPACE.matcher(line).replaceAll(""))
+                .distinct()
+                .mapToInt(line -> line.codePointCount(0, line.length()))
+                .sum();
+        return new Counts(characters, 0);
+    }
+
+    private static boolean isDamaged(Retention text) {
+        return text.isDamaged() && text.before().story() - text.after().story() > TOLERATED_CHARS;
+    }
+}
