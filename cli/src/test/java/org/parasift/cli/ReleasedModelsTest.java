@@ -50,7 +50,7 @@ class ReleasedModelsTest {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d"})
+    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e"})
     void keepsItsPredictions(String release) throws IOException, InterruptedException {
         try (InputStream expected =
                 Objects.requireNonNull(getClass().getResourceAsStream("/released-models/" + release + ".txt"))) {
@@ -61,7 +61,7 @@ class ReleasedModelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d"})
+    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e"})
     void isWrittenAgainWithTheSameBytes(String release) throws IOException, InterruptedException {
         byte[] stored = resource(release, "news.psm").readAllBytes();
         ByteArrayOutputStream written = new ByteArrayOutputStream();
