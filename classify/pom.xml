@@ -10,6 +10,18 @@
   <artifactId>parasift-classify</artifactId>
   <name>Parasift classify</name>
   <description>Paragraph classification, article cleaning and the built-in models.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <comments>Everything except the data named below.</comments>
+    </license>
+    <license>
+      <name>CC-BY-SA-4.0</name>
+      <url>https://creativecommons.org/licenses/by-sa/4.0/</url>
+      <comments>The entries of news.psm for the words that multilingual-2 adds (from wordfreq).</comments>
+    </license>
+  </licenses>
   <properties>
     <forkCount>2</forkCount>
   </properties>

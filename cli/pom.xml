@@ -10,6 +10,13 @@
   <artifactId>parasift-cli</artifactId>
   <name>Parasift cli</name>
   <description>The parasift command-line tool.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <comments>Everything except the five sample articles, which remain their publishers' property.</comments>
+    </license>
+  </licenses>
   <properties>
     <forkCount>2</forkCount>
     <notices.phase>prepare-package</notices.phase>
@@ -151,7 +158,8 @@
             </goals>
             <configuration>
               <target>
-                <java sourcefile="${project.basedir}/src/build/StoreUncompressed.java" fork="true" failonerror="true">
+                <java sourcefile="${project.basedir}/src/build/StoreUncompressed.java" fork="true" failonerror="true"
+                      classpathref="maven.runtime.classpath">
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <!-- A zip file has local times, and the jar must be reproducible. -->
                   <jvmarg value="-Duser.timezone=UTC"/>

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,12 +21,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 
-/** Checks the licence notices in the jars of the module that runs it: cli, bench or spark. */
+/** Checks the licence notices and the structure of the jars of the module that runs it: cli, bench or spark. */
 class NoticesIT {
     private static final Path PROJECT = Path.of(System.getProperty("parasift.root"));
     private static final String MODULE =
@@ -66,6 +69,36 @@ class NoticesIT {
             }
         }
         assertThat(withData).contains(SHADED).hasSizeGreaterThan(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"core", "classify", "vectors", "io"})
+    void aPomDeclaresTheLicencesOfItsData(String module) throws IOException {
+        String notice = requireNonNull(notices(SHADED).get(FOLDER + "parasift-" + module + "/NOTICE"));
+        List<String> names = Pattern.compile("(?m)^Licence: (.+)")
+                .matcher(notice)
+                .results()
+                .flatMap(line -> Stream.of(line.group(1).split(" AND ", -1)))
+                .map(licence -> "<name>" + licence + "</name>")
+                .toList();
+        assertThat(Files.readString(PROJECT.resolve(module + "/pom.xml"))).contains(names);
+    }
+
+    /** Shade's minimizeJar and JaCoCo read a jar from its start, without the central directory. */
+    @Test
+    void everyJarCanBeStreamed() throws IOException {
+        for (Path jar : ownJars()) {
+            Map<String, Long> streamed = new TreeMap<>();
+            try (ZipInputStream in = new ZipInputStream(new BufferedInputStream(Files.newInputStream(jar)))) {
+                for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                    in.closeEntry();
+                    if (!entry.isDirectory()) {
+                        streamed.put(entry.getName(), entry.getCrc());
+                    }
+                }
+            }
+            assertThat(streamed).as("%s", jar).isEqualTo(checksums(jar));
+        }
     }
 
     @Test
