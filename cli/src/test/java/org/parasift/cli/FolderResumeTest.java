@@ -111,16 +111,56 @@ class FolderResumeTest {
     }
 
     @Test
-    void aFolderOfAnEarlierReleaseIsResumedWithAWarning() throws IOException {
+    void aFolderOfAnEarlierReleaseIsResumedOnlyOnRequest() throws IOException {
         Files.createDirectory(root.resolve("out"));
         Files.setLastModifiedTime(write("out/a.txt", KEPT), FileTime.fromMillis(1_000_000_000_000L));
 
-        assertThat(clean("--resume --any-topic").succeeded().err()).contains("no record of the options");
+        var before = FolderState.of(root);
+        Run refused = clean("--resume --any-topic");
+        assertThat(refused.code()).isOne();
+        assertThat(refused.err()).contains("no record of the model", "--anyway", "omit --resume");
+        assertThat(FolderState.of(root)).isEqualTo(before);
+
+        clean("--resume --any-topic --anyway").succeeded();
         assertThat(clean("--resume --any-topic").succeeded().err()).doesNotContain("no record");
 
         assertThat(root.resolve("out/a.txt")).hasContent(KEPT);
         assertThat(root.resolve("out/z.txt")).hasContent(Samples.FOOTBALL);
         assertThat(clean("--resume").err()).contains(REFUSAL);
+    }
+
+    @Test
+    void resultsInASubfolderCountToo() throws IOException {
+        Files.createDirectories(root.resolve("out/world"));
+        write("out/world/a.txt", KEPT);
+        assertThat(clean("--resume").err()).contains("no record of the model");
+    }
+
+    @Test
+    void inputsAndUnrelatedFilesAreNoEarlierRun() throws IOException {
+        write("run.log", "");
+        Run.in(root, "", "clean", root.resolve("in"), "--out-dir", root, "--resume")
+                .succeeded();
+        assertThat(root.resolve("a.txt")).exists();
+    }
+
+    @Test
+    void filesWithOtherSettingsAreKeptOnRequest() throws IOException {
+        clean("").succeeded();
+        write("out/a.txt", KEPT);
+        Files.delete(root.resolve("out/z.txt"));
+
+        clean("--resume --any-topic --anyway").succeeded();
+        clean("--resume --any-topic").succeeded();
+
+        assertThat(root.resolve("out/a.txt")).hasContent(KEPT);
+        assertThat(root.resolve("out/z.txt")).hasContent(Samples.FOOTBALL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--resume --removed @/log.jsonl", "--resume --rejects @/rejects/"})
+    void anywayIsAUsageErrorWhereItCannotApply(String options) {
+        assertThat(clean("--anyway " + options).code()).isEqualTo(2);
     }
 
     @Test

@@ -37,7 +37,9 @@ class LegacyInPlaceRunTest {
         write(".parasift.resume", "\n" + crc(ORIGINAL) + " a.txt\n" + crc(CLEANED) + " b/c.txt\n4f");
         write("b/c.txt.partial", "Russia and");
 
-        assertThat(Run.in(root, "", (Object[]) clean("--resume")).code()).isZero();
+        assertThat(Run.in(root, "", (Object[]) clean("--resume")).err()).contains("did not record its model");
+        assertThat(Run.in(root, "", (Object[]) clean("--resume", "--anyway")).code())
+                .isZero();
 
         assertThat(folder.resolve("a.txt")).hasContent(ORIGINAL);
         assertThat(folder.resolve("b/c.txt")).hasContent(CLEANED);

@@ -1,6 +1,7 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,8 +116,15 @@ abstract class ArticleCommand extends BaseCommand {
     final String recordSettings() throws IOException {
         Path file = spec.findOption("--model").getValue();
         return input.readOptions().withLargestRecord(1).withLargestRatio(1) + " " + modelsAndRules()
-                + (file == null || model.isBuiltIn() ? "" : " " + StagedFile.checksum(file))
+                + (file == null || model.isBuiltIn() ? "" : " " + modelChecksum(file))
                 + " " + new TreeSet<>(rescue.unmatched(List.of()));
+    }
+
+    /** A pipe cannot be read again, so the checksum is then that of the loaded model. */
+    private String modelChecksum(Path file) throws IOException {
+        return Files.isRegularFile(file)
+                ? StagedFile.checksum(file)
+                : StagedFile.checksum(ModelOption.bytes(classifier.model()));
     }
 
     private String modelsAndRules() {

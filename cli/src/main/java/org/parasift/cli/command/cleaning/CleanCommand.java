@@ -75,6 +75,12 @@ public final class CleanCommand extends ArticleCommand {
     private @Nullable Path folder;
 
     @Option(
+            names = "--anyway",
+            description =
+                    "With --out-dir and --resume, also keep files that were written with another model or other options.")
+    private boolean anyway;
+
+    @Option(
             names = "--removed",
             paramLabel = "FILE",
             description =
@@ -217,6 +223,8 @@ public final class CleanCommand extends ArticleCommand {
     private void checkOptions() {
         check(!(folder != null && output.toFile()), "--out-dir and -o cannot be combined");
         check(!resume || writesFiles(), "--resume requires -o FILE or --out-dir");
+        check(!anyway || (resume && folder != null), "--anyway requires --out-dir and --resume");
+        check(!anyway || (removed == null && rejects == null), "--anyway cannot continue --removed or --rejects");
         check(!OptionValues.isDash(removed) || writesFiles(), "--removed - requires -o FILE or --out-dir");
         check(!OptionValues.isDash(removed) || !resume, "--resume cannot continue --removed -");
         check(
@@ -308,7 +316,7 @@ public final class CleanCommand extends ArticleCommand {
                 failOnClosedPipe(files);
             }
             if (into != null) {
-                into.recall(resume, files, !recovery.isEmpty());
+                into.recall(resume, anyway, files, !recovery.isEmpty());
             }
             recovery.open(files);
             prepareTemplates(readings, checkpoint);

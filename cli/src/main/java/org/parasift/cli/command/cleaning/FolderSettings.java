@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Tells which files of an output folder were written with the settings of this run, so that {@code --resume} keeps no others.
  *
  * <p>A {@link FolderNote} outlasts the latest run. It has a checksum of the run's settings and the time before its first file,
- * so older files are those of earlier runs. Folders from release 0.5.0 and earlier have no note, and all their files are trusted.
+ * so older files are those of earlier runs. Folders from release 0.5.0 and earlier have no note.
  */
 final class FolderSettings {
     private final Path folder;
@@ -25,7 +25,8 @@ final class FolderSettings {
     private @Nullable FileTime since;
 
     private boolean stored;
-    private boolean unverified;
+    private boolean unrecorded;
+    private boolean adopted;
 
     /** @param settings describes everything but the input that determines the content of the files */
     FolderSettings(Path folder, String settings) {
@@ -41,7 +42,7 @@ final class FolderSettings {
         }
         Optional<String[]> latest = note.read().map(text -> text.split(" ", -1));
         if (latest.isEmpty()) {
-            unverified = true;
+            unrecorded = true;
             return true;
         }
         String[] fields = latest.get();
@@ -57,23 +58,28 @@ final class FolderSettings {
         }
     }
 
-    /** Returns whether the run continues a folder whose settings are unknown. */
-    boolean isUnverified() {
-        return unverified;
+    /** Returns whether {@link #resume} found files but no note. None of them counts as finished. */
+    boolean isUnrecorded() {
+        return unrecorded;
+    }
+
+    /** Counts all existing files as finished, whichever run wrote them. */
+    void adopt() {
+        adopted = true;
     }
 
     /** Returns whether a file exists and belongs to the run that is being resumed. Thread-safe. */
     boolean isFinished(String name) throws IOException {
         Path result = folder.resolve(name);
         return Files.exists(result)
-                && (unverified
+                && (adopted
                         || (since != null && Files.getLastModifiedTime(result).compareTo(since) >= 0));
     }
 
     /** Stores the settings unless that has been done. Call it before writing a file. */
     void store() throws IOException {
         if (!stored) {
-            long start = unverified ? 0 : note.now().toMillis(); // 0 covers the files that are there
+            long start = adopted ? 0 : note.now().toMillis(); // 0 covers the files that are there
             note.write(checksum + " " + start);
             stored = true;
         }

@@ -56,10 +56,6 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     int fill(Console console) throws IOException {
         int exitCode = run.run(this::clean, this);
         unreplaced.lines().forEach(console::complain);
-        if (target.hasKeptUnverified()) {
-            console.complain(target.path() + " has no record of the options that its files were written with;"
-                    + " if these have changed, omit --resume");
-        }
         if (stale > 0) {
             console.complain(target.path() + " already had " + Figures.count(stale, "file")
                     + " of skipped articles; none was deleted");

@@ -2,7 +2,9 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,12 +21,13 @@ import org.parasift.train.corpus.InputException;
  */
 final class FolderTarget implements Closeable {
     private final Path path;
+    private final String suffix;
+    private final List<String> inputs;
     private final OutputFolder files;
     private final boolean isInput;
     private final LegacyInPlaceRun legacy;
     private final FolderSettings settings;
     private boolean replacesInput;
-    private boolean keptUnverified;
 
     /** Whether a resumed run finds the finished records by their files, because it has no checkpoint. */
     private boolean resumesByFile;
@@ -41,8 +44,10 @@ final class FolderTarget implements Closeable {
     /** Opens and locks a folder whose new files get the given suffix, and are determined by the given settings. */
     FolderTarget(Path path, String suffix, List<String> inputs, String settings) throws IOException {
         this.path = path;
+        this.suffix = suffix;
+        this.inputs = List.copyOf(inputs);
         this.files = OutputFolder.open(path, suffix);
-        this.isInput = inputs.stream().anyMatch(input -> OverwriteGuard.same(path, Path.of(input)));
+        this.isInput = isAmongInputs(path);
         this.replacesInput = isInput || inputs.stream().map(Path::of).anyMatch(this::holds);
         this.legacy = new LegacyInPlaceRun(path);
         this.settings = new FolderSettings(path, settings);
@@ -75,20 +80,64 @@ final class FolderTarget implements Closeable {
     }
 
     /**
-     * Decides which files of an earlier run to keep, and throws if they were written with other settings. Changes nothing.
+     * Decides which files of an earlier run to keep, and throws if they were written with other or unknown settings. Changes nothing.
      *
+     * @param anyway whether to keep such files instead
      * @param checkpointed the log and the rejects file, or null if there are none
      * @param writesOthers whether the run has a log or rejects, to which an existing file has contributed nothing
      */
-    void recall(boolean resume, @Nullable OutputFiles checkpointed, boolean writesOthers) throws IOException {
+    void recall(boolean resume, boolean anyway, @Nullable OutputFiles checkpointed, boolean writesOthers)
+            throws IOException {
         resumesByFile = resume && checkpointed == null;
         keepsFiles = resume && !writesOthers;
         resumesByCount = checkpointed != null && checkpointed.records() > 0;
-        // A run in place starts again instead, because the settings may be those of the run that wrote its input.
-        if ((keepsFiles || resumesByCount) && !settings.resume() && !replacesInput) {
-            String found = "left by a run with other inputs, options or model";
-            throw new InputException(path.toString(), 0, found, "the same command, or omit --resume");
+        if (resumesByFile && legacy.hasJournal() && !anyway) {
+            String found = "partly cleaned in place by release 0.4.0, which did not record its model";
+            throw new InputException(path.toString(), 0, found, "--anyway to clean the other files with this one");
         }
+        if (!keepsFiles && !resumesByCount) {
+            return;
+        }
+        boolean differs = !settings.resume();
+        // A checkpoint has its own record of the settings, which has been compared.
+        if ((differs && anyway) || (settings.isUnrecorded() && (anyway || resumesByCount))) {
+            settings.adopt();
+        } else if (!replacesInput) {
+            // A run in place starts again instead, because the settings may be those of the run that wrote its input.
+            refuseOtherRun(differs);
+        }
+    }
+
+    private void refuseOtherRun(boolean differs) throws IOException {
+        String choices = "--anyway to keep its files, or omit --resume to write them again";
+        if (differs) {
+            String found = "left by a run with other inputs, options or model";
+            String expected = "the same command and model, " + (keepsFiles ? choices : "or omit --resume");
+            throw new InputException(path.toString(), 0, found, expected);
+        }
+        if (settings.isUnrecorded() && mayHaveResults(path)) {
+            String found = "no record of the model and options that its files were written with";
+            throw new InputException(path.toString(), 0, found, choices);
+        }
+    }
+
+    /** Returns whether a folder or its subfolders have a file with the suffix of the results, other than the inputs. */
+    private boolean mayHaveResults(Path folder) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "[!.]*")) {
+            for (Path entry : entries) {
+                boolean found = Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                        ? Files.isReadable(entry) && !isAmongInputs(entry) && mayHaveResults(entry)
+                        : entry.toString().endsWith(suffix) && !isAmongInputs(entry);
+                if (found) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isAmongInputs(Path file) {
+        return inputs.stream().anyMatch(input -> OverwriteGuard.same(file, Path.of(input)));
     }
 
     /** Starts or continues a run after {@link #recall}, and returns its staging area, which the caller closes. */
@@ -124,11 +173,6 @@ final class FolderTarget implements Closeable {
         return replacesInput;
     }
 
-    /** Returns whether files were kept although their settings are unknown. */
-    boolean hasKeptUnverified() {
-        return keptUnverified;
-    }
-
     /** Returns whether an interrupted run without a checkpoint has finished a file. Thread-safe. */
     boolean isFinished(Name name) throws IOException {
         return isStaged(name)
@@ -143,7 +187,6 @@ final class FolderTarget implements Closeable {
                     + " (start again without --resume)");
         }
         replacesInput |= name.inPlace();
-        keptUnverified |= keepsFiles && !isStaged(name) && settings.isUnverified();
         return staged.keep(name.path());
     }
 

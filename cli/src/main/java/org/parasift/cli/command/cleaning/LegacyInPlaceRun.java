@@ -33,6 +33,11 @@ record LegacyInPlaceRun(Path folder) {
         return folder.resolve(".parasift.applying");
     }
 
+    /** Returns whether a run without a log has begun to replace files. */
+    boolean hasJournal() {
+        return Files.exists(journal());
+    }
+
     /** Returns whether only some of the staged files have been put in place. */
     boolean isPartlyApplied() {
         return Files.exists(marker());
@@ -57,7 +62,7 @@ record LegacyInPlaceRun(Path folder) {
 
     /** Hands over the files that a run without a log has replaced, so that they are not cleaned twice. */
     void migrateJournal(StagedFiles into) throws IOException {
-        if (!Files.exists(journal())) {
+        if (!hasJournal()) {
             return;
         }
         for (String line : new String(Files.readAllBytes(journal()), UTF_8).split("\n", -1)) {

@@ -13,7 +13,8 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Derives the command that the cleaning report shows from the user's own. */
 final class Rerun {
     /** The page sets the threshold itself, and is the same for any number of threads and after resuming. */
-    private static final Set<String> OMITTED = Set.of("--topic-threshold", "--threads", "--resume", "--report");
+    private static final Set<String> OMITTED =
+            Set.of("--topic-threshold", "--threads", "--resume", "--anyway", "--report");
 
     private static final int MAX_LENGTH = 8000;
 
