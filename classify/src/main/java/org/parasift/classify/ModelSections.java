@@ -128,7 +128,18 @@ final class ModelSections {
         });
         out.section("MANI", to -> to.writeMap(model.manifest(), to::writeText, to::writeText));
         out.section("NAME", to -> to.writeMap(model.names(), to::writeLong, to::writeText));
-        out.section("GOLD", to -> to.writeAll(model.selfChecks(), check -> check.write(to)));
+        out.section("GOLD", to -> to.writeAll(currentSelfChecks(model), check -> check.write(to)));
+    }
+
+    /** Scores the texts of the self-checks again, because the model may have changed since they were recorded. */
+    private static List<SelfCheck> currentSelfChecks(Model model) {
+        if (model.selfChecks().isEmpty()) {
+            return List.of();
+        }
+        Analyzer analyzer = model.pipeline().analyzer();
+        return model.selfChecks().stream()
+                .map(check -> check.updated(analyzer.selfCheck(check.text())))
+                .toList();
     }
 
     /** Reads a model and verifies its self-checks. */
