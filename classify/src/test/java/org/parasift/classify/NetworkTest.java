@@ -58,7 +58,7 @@ class NetworkTest {
         return values;
     }
 
-    private static Model model(Consumer<Layers> weights, Network.Offsets offsets) {
+    static Model model(Consumer<Layers> weights, Network.Offsets offsets) {
         long[] keys = {Subwords.key("▁ceasefire") & KeyTable.high(40)};
         SubwordVectors vectors = new SubwordVectors(
                 Idf.compact(keys, new float[] {1}, new Idf.Steps(40, 0, 0.01f)),
@@ -72,7 +72,7 @@ class NetworkTest {
     }
 
     /** Returns a model that gives every unit the same spam score and kind. */
-    private static Model constant(float logOdds, Output kind, Network.Offsets offsets) {
+    static Model constant(float logOdds, Output kind, Network.Offsets offsets) {
         return model(
                 layers -> {
                     layers.output().bias()[Output.SPAM.ordinal()] = logOdds;

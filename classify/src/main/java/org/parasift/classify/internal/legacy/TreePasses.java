@@ -93,7 +93,7 @@ public record TreePasses(Generation generation) implements PassFactory {
                     new ForeignParagraphPass(scorer, model.language().orElseThrow(), generation != Generation.NEWS_4));
         }
         if (generation.hasLayout()) {
-            passes.add(new ErrorPagePass(scorer));
+            passes.add(new ErrorPagePass(scorer, false));
         }
         if (generation.hasLayout() && model.uses(FixedRule.STORY_SENTENCE)) {
             passes.add(new StorySentencePass(scorer));

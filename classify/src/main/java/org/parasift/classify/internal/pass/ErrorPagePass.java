@@ -6,11 +6,17 @@ import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
 
-/** Attributes the spam in an error, bot-check or region-block page to the page as a whole. */
-public record ErrorPagePass(TextModelScorer textScorer) implements Pass {
+/**
+ * Attributes the spam in an error, bot-check or region-block page to the page as a whole.
+ *
+ * @param guardsShortItems whether a short text must also have the wording of such a page
+ */
+public record ErrorPagePass(TextModelScorer textScorer, boolean guardsShortItems) implements Pass {
     @Override
     public void run(UnitTable table) {
-        if (table.isOtherLanguage() || !textScorer.isErrorPage()) {
+        if (table.isOtherLanguage()
+                || !textScorer.isErrorPage()
+                || (guardsShortItems && ShortItemPass.mayBeNews(table, textScorer.text()))) {
             return;
         }
         for (int i = 0; i < table.size(); i++) {

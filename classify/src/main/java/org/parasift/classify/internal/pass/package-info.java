@@ -9,8 +9,8 @@
  *   <li>{@code NetworkPass}
  *   <li>{@code TopicPass}
  *   <li>{@code PredictionPass}
- *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass} and {@code RepeatPass}
- *   <li>{@code DecisionPass}
+ *   <li>the rescoring passes: {@code CaptionPass}, {@code ForeignParagraphPass}, {@code ErrorPagePass} and {@code RepeatPass}
+ *   <li>{@code DecisionPass} and {@code ShortItemPass}
  *   <li>{@code TemplatePass}
  *   <li>{@code LineResultPass}
  * </ol>

@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.layout.UnitReader;
+import org.parasift.classify.internal.pass.CaptionPass;
 import org.parasift.classify.internal.pass.DecisionPass;
 import org.parasift.classify.internal.pass.ErrorPagePass;
 import org.parasift.classify.internal.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pass.LineResultPass;
 import org.parasift.classify.internal.pass.NetworkPass;
 import org.parasift.classify.internal.pass.RepeatPass;
+import org.parasift.classify.internal.pass.ShortItemPass;
 import org.parasift.classify.internal.pass.UnitLayoutPass;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
@@ -26,10 +28,13 @@ public final class NetworkPasses implements PassFactory {
                 || model.languageNeutral().isPresent();
         DecisionPass decision = new DecisionPass(model.policy(), model.topicPolicy(), false);
         List<Pass> rescoring = new ArrayList<>();
+        if (model.hasSafeguards()) {
+            rescoring.add(new CaptionPass(scorer));
+        }
         if (model.uses(FixedRule.FOREIGN_PARAGRAPH)) {
             rescoring.add(new ForeignParagraphPass(scorer, model.language().orElseThrow(), false));
         }
-        rescoring.add(new ErrorPagePass(scorer));
+        rescoring.add(new ErrorPagePass(scorer, model.hasSafeguards()));
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
             rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE));
         }
@@ -39,7 +44,7 @@ public final class NetworkPasses implements PassFactory {
                 new NetworkPass(scorer, cleansOtherLanguages),
                 model.topicPass(scorer, true),
                 rescoring,
-                decision,
+                model.hasSafeguards() ? inOrder(decision, new ShortItemPass(scorer)) : decision,
                 model.templatePass(scorer),
                 new LineResultPass(scorer, decision));
     }
@@ -47,6 +52,13 @@ public final class NetworkPasses implements PassFactory {
     @Override
     public Optional<SegmentFinder> segmentFinder(CompiledModel model, TextModelScorer scorer) {
         return Optional.of(new UnitSegments(reader(model)));
+    }
+
+    private static Pass inOrder(Pass first, Pass second) {
+        return table -> {
+            first.run(table);
+            second.run(table);
+        };
     }
 
     private static UnitReader reader(CompiledModel model) {

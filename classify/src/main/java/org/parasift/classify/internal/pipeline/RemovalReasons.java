@@ -148,6 +148,7 @@ public final class RemovalReasons {
             case RuleScorer.SCRAPER_FIELD -> "header added by the scraper";
             case RuleScorer.FILLER -> "filler text";
             case RuleScorer.CARD -> "teaser card";
+            case RuleScorer.CAPTIONED_IMAGE -> "image that repeats its caption";
             case "line:related", "line:below-related", "line:pointer", "cues:more", "cues:more-share" ->
                 "link to other stories";
             case "line:credit", "shape:credit", "cues:credit", "cues:credit-share" -> "image or source credit";

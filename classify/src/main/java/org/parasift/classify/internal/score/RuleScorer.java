@@ -22,6 +22,9 @@ public record RuleScorer(OutputLayer outputLayer, String feature, double logOdds
     /** The feature of a Markdown link around a picture and several lines of text. */
     public static final String CARD = "markdown:card";
 
+    /** The feature of a Markdown image whose description repeats its caption. */
+    public static final String CAPTIONED_IMAGE = "markdown:captioned-image";
+
     @Override
     public boolean score(int unit, double[] into) {
         into[0] = logOdds;
