@@ -1,5 +1,7 @@
 package org.parasift.classify;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -279,7 +281,7 @@ public final class Model {
         return pipeline.filtersTopic();
     }
 
-    /** {@return the learned tables that the features use} */
+    /** {@return the learned tables that the features use; the built-in model has none} */
     public Knowledge knowledge() {
         return parts.knowledge();
     }
@@ -315,7 +317,7 @@ public final class Model {
     }
 
     /**
-     * Replaces the learned tables.
+     * Replaces the learned tables. A network keeps its own word vectors.
      *
      * @param other the new tables
      * @return a copy without self-checks, because its probabilities differ
@@ -324,7 +326,7 @@ public final class Model {
         return rescored(parts.withKnowledge(other));
     }
 
-    /** {@return the smoothing of one score across neighbouring paragraphs, if any} */
+    /** {@return the smoothing of one score across neighbouring paragraphs, if any; a network has none} */
     public Optional<RunSmoothing> smoothing() {
         return scorer() instanceof TreeScorer tree ? tree.smoothing() : Optional.empty();
     }
@@ -335,10 +337,13 @@ public final class Model {
      * @param smoothing the score and step
      * @return a copy, or this model if it has a network, which reads the neighbouring paragraphs itself
      * @throws IllegalArgumentException if this is a linear model, or its trees have no such score
+     * @deprecated Applies only to tree models. A network, such as the built-in model, ignores it and logs a warning. Use
+     *     {@link #withDropThreshold} or {@link #fineTuned} to adjust any news model.
      */
+    @Deprecated(since = "0.7.0")
     public Model with(RunSmoothing smoothing) {
         if (scorer() instanceof NetworkScorer) {
-            return this;
+            return ignoring("with(RunSmoothing)");
         }
         if (!(scorer() instanceof TreeScorer tree)) {
             throw new IllegalArgumentException("run smoothing requires a tree model");
@@ -346,7 +351,7 @@ public final class Model {
         return with(new TreeScorer(tree.trees(), Optional.of(smoothing), tree.second()));
     }
 
-    /** {@return the second-stage trees, which rescore each paragraph in its context, if any} */
+    /** {@return the second-stage trees, which rescore each paragraph in its context, if any; a network has none} */
     public Optional<Trees> secondTrees() {
         return scorer() instanceof TreeScorer tree ? tree.second().map(Trees::new) : Optional.empty();
     }
@@ -357,10 +362,13 @@ public final class Model {
      * @param second trees over {@link #secondColumns} with a boilerplate score and optionally a score for unrelated text
      * @return a copy, or this model if it has a network, which reads the context itself
      * @throws IllegalArgumentException if the trees do not match, or this is not a news model
+     * @deprecated Applies only to tree models. A network, such as the built-in model, ignores it and logs a warning. Use
+     *     {@link #fineTuned} to correct the scores of any news model.
      */
+    @Deprecated(since = "0.7.0")
     public Model withSecondTrees(Trees second) {
         if (scorer() instanceof NetworkScorer) {
-            return this;
+            return ignoring("withSecondTrees");
         }
         if (!(scorer() instanceof TreeScorer tree) || link() != Link.EITHER) {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
@@ -368,7 +376,12 @@ public final class Model {
         return with(new TreeScorer(tree.trees(), tree.smoothing(), Optional.of(second.ensemble())));
     }
 
-    /** {@return the inputs of second-stage trees: the recipe's dense features followed by context features} */
+    /**
+     * {@return the inputs of second-stage trees: the recipe's dense features followed by context features}
+     *
+     * @deprecated Only tree models have a second stage. Use {@link FineTuningInputs} to train a correction of any news model.
+     */
+    @Deprecated(since = "0.7.0")
     public List<String> secondColumns() {
         return ContextScorer.names(pipeline.extractor().columns());
     }
@@ -458,7 +471,8 @@ public final class Model {
     }
 
     /**
-     * Records the current probabilities of some texts as self-checks, which {@link ModelFile} verifies when it reads the model.
+     * Sets the texts of the self-checks. {@link ModelFile} stores their probabilities when it writes the model, and verifies
+     * them when it reads it.
      *
      * @param texts the texts to store in the model
      * @return a copy
@@ -466,6 +480,7 @@ public final class Model {
     public Model withGolden(List<String> texts) {
         Analyzer analyzer = pipeline.analyzer();
         List<SelfCheck> checks = texts.stream()
+                .map(text -> new String(text.getBytes(UTF_8), UTF_8)) // a file cannot hold an unpaired surrogate
                 .map(text -> SelfCheck.of(text, analyzer.selfCheck(text)))
                 .toList();
         return with(metadata.withSelfChecks(checks));
@@ -540,7 +555,8 @@ public final class Model {
     }
 
     /**
-     * Switches off a hand-set rule.
+     * Switches off a hand-set rule. A network applies only {@link FixedRule#FOREIGN_PARAGRAPH} and {@link
+     * FixedRule#REPEATED_PARAGRAPH}, so the others are already off.
      *
      * @param rule a rule for text
      * @return the new model
@@ -580,6 +596,14 @@ public final class Model {
 
     private Model with(TreeScorer other) {
         return new Model(parts.withScorer(other), metadata);
+    }
+
+    /** Reports a call that has no effect. It must not throw, because programs for 0.5.0 make it with the built-in model. */
+    private Model ignoring(String method) {
+        String warning = "Model." + method + " has no effect on a network, such as the built-in model"
+                + " (use withDropThreshold or fineTuned, or load a tree model)";
+        System.getLogger(Model.class.getName()).log(System.Logger.Level.WARNING, warning);
+        return this;
     }
 
     /** Replaces parts in a way that changes the scores, and therefore drops the self-checks. */

@@ -61,6 +61,7 @@ class MixedLanguagesTest {
                 .toList();
     }
 
+    @SuppressWarnings("deprecation") // builds tree models
     private static Model withRules(Model model) {
         Model paragraphs = Model.trees(
                         model.recipe(),

@@ -19,6 +19,7 @@ import org.parasift.text.Article;
 import org.parasift.token.TokenizedArticle;
 
 /** Small models for tests. */
+@SuppressWarnings("deprecation") // builds tree models
 final class Models {
     private Models() {}
 

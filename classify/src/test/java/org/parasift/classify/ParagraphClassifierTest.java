@@ -15,6 +15,7 @@ import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
 import org.parasift.text.Article;
 
+@SuppressWarnings("deprecation") // builds tree models
 class ParagraphClassifierTest {
     private static final Article ARTICLE = Article.of(
             "a", List.of("Troops leave Iraq", "The troops left on Monday.", "Read more", "Troops leave Iraq"));

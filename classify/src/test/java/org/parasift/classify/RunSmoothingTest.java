@@ -17,6 +17,7 @@ import org.parasift.classify.internal.unit.ArticleSettings;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
+@SuppressWarnings("deprecation") // builds tree models
 class RunSmoothingTest {
     @Test
     void threeWeakScoresInARunAddUp() {

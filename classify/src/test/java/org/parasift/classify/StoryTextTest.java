@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.legacy.columns.VoiceColumns;
 
 /** Specifies what the built-in model keeps and drops after the end of a short story. */
+@SuppressWarnings("deprecation") // builds tree models
 class StoryTextTest {
     private static final String STORY = """
             Peru and Ecuador reopen their border after a dispute over smuggled fuel

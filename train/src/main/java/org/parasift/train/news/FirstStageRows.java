@@ -20,6 +20,7 @@ import org.parasift.train.news.NewsSettings.Subject;
  */
 record FirstStageRows(ColumnTable boilerplate, ColumnTable unrelated, ColumnTable subjects, Knowledge knowledge) {
     /** Trains the trees. The recipe may have fewer feature families than the one that the rows were extracted with. */
+    @SuppressWarnings("deprecation") // smoothing still applies to trees
     Model fit(NewsSettings recipe, Settings settings) {
         long seed = settings.seed();
         List<String> columns = recipe.columns();

@@ -51,6 +51,7 @@ class VoiceColumnsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // builds tree models
     void storedModelsWithoutTheseColumnsStillLoad() {
         Model model = StoredTrees.model();
         List<String> all = model.secondColumns();

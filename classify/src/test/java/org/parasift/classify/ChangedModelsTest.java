@@ -1,0 +1,154 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.parasift.features.Idf;
+import org.parasift.features.LineMemory;
+
+/** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */
+@SuppressWarnings("deprecation") // covers every released method
+class ChangedModelsTest {
+    private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
+    private static final Model BUILT_IN = ParagraphClassifier.builtIn().model();
+
+    private static final List<String> TEXTS = List.of(
+            "Troops leave Iraq\nThe troops left on Monday, the ministry said. Sign up now.\nRead more\nTroops leave Iraq",
+            "Die Außenminister beider Länder haben sich in Genf getroffen, um über den Krieg zu sprechen.\nMehr lesen",
+            "The Rovers beat United 3-2 on Saturday after the striker scored twice in the second half.",
+            "Read more \uD83D",
+            "");
+
+    private record Change(String method, UnaryOperator<Model> call) {}
+
+    @Test
+    void theBuiltInModelWithAnotherCalibration() {
+        assertReadBack(BUILT_IN.with(new Calibration.Platt(0.5, 0)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.parasift.classify.Models#ofAllKinds")
+    void smallModels(Model model) {
+        changeAtRandom(model, 3);
+    }
+
+    @Test
+    void aNetwork() {
+        changeAtRandom(BUILT_IN, 2);
+    }
+
+    @Test
+    void storedTrees() {
+        changeAtRandom(StoredTrees.model(), 2);
+    }
+
+    @Test
+    void everyMethodThatReturnsAModelIsCovered() {
+        List<String> methods = Stream.of(Model.class.getMethods())
+                .filter(method -> method.getReturnType() == Model.class && !Modifier.isStatic(method.getModifiers()))
+                .map(Method::getName)
+                .toList();
+        assertThat(changes(new Random(0))).map(Change::method).containsExactlyInAnyOrderElementsOf(methods);
+    }
+
+    /** The first case applies all changes, and the others some. */
+    private static void changeAtRandom(Model start, int cases) {
+        for (int number = 0; number < cases * CASE_FACTOR; number++) {
+            long seed = 1_000_003L * number + start.recipe().toString().hashCode();
+            Random random = new Random(seed);
+            List<Change> changes = new ArrayList<>(changes(random));
+            Collections.shuffle(changes, random);
+            List<Change> chosen = number == 0 ? changes : changes.subList(0, 1 + random.nextInt(changes.size()));
+            assertThatCode(() -> assertReadBack(changed(start, chosen)))
+                    .as("seed %d: %s", seed, chosen.stream().map(Change::method).toList())
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    private static Model changed(Model start, List<Change> changes) {
+        Model model = start;
+        for (Change change : changes) {
+            Model checked = model.selfChecks().isEmpty() ? model.withGolden(TEXTS) : model;
+            try {
+                model = change.call().apply(checked);
+            } catch (IllegalArgumentException notForThisKind) {
+                model = checked;
+            }
+        }
+        return model;
+    }
+
+    private static void assertReadBack(Model model) {
+        Model read = ModelFile.parse(ModelFile.bytes(model));
+        assertThat(read.selfChecks()).hasSameSizeAs(model.selfChecks());
+        assertThat(read.options()).isEqualTo(model.options());
+        assertThat(predictions(read)).isEqualTo(predictions(model));
+    }
+
+    private static List<String> predictions(Model model) {
+        return TEXTS.stream()
+                .map(ArticleCleaner.of(ParagraphClassifier.of(model))::clean)
+                .map(result -> result.text() + result.topic() + result.verdicts() + result.segments())
+                .toList();
+    }
+
+    private static List<Change> changes(Random random) {
+        Model trees = StoredTrees.model();
+        Model donor = random.nextBoolean() ? trees : BUILT_IN;
+        double p = random.nextDouble();
+        long[] keys = {Models.articles().key(0)};
+        double[] weights = {random.nextGaussian()};
+        Calibration calibration = random.nextBoolean()
+                ? new Calibration.Platt(0.5 + p, p)
+                : new Calibration.Isotonic(List.of(0.1, 0.9), List.of(0.0, p));
+        TopicModel topic = random.nextInt(8) == 0 // rarely, because it is large
+                ? donor.topicModel().orElseThrow()
+                : TopicModel.of(0, keys, weights, Idf.learned(keys, new int[] {1}, 9), p, p);
+        LineMemory memory = LineMemory.of(keys, new int[] {9}, new int[] {2});
+        SiteTemplates templates = SiteTemplates.of(List.of(Template.of("", "Read more", Template.Action.KEEP)));
+        FixedRule rule = FixedRule.values()[random.nextInt(FixedRule.values().length)];
+        return List.of(
+                new Change("anySubject", Model::anySubject),
+                new Change("compact", m -> m.compact(2)),
+                new Change("fineTuned", m -> m.fineTuned(FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
+                new Change("keepOtherLanguages", Model::keepOtherLanguages),
+                new Change("with", m -> m.with(calibration)),
+                new Change("with", m -> m.with(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),
+                new Change("with", m -> m.with(m.knowledge().with(memory))),
+                new Change("with", m -> m.with(new RunSmoothing(1, p))),
+                new Change("withBuiltInMarkup", Model::withBuiltInMarkup),
+                new Change("withDropThreshold", m -> m.withDropThreshold(1 - p)),
+                new Change("withGolden", m -> m.withGolden(TEXTS)),
+                new Change(
+                        "withLanguageIdModel",
+                        m -> m.withLanguageIdModel(donor.languageIdModel().orElseThrow())),
+                new Change("withManifest", m -> m.withManifest(p < 0.5 ? Map.of("markup", "none") : donor.manifest())),
+                new Change("withNames", m -> m.withNames(Map.of(keys[0], "name"))),
+                new Change(
+                        "withOtherLanguages",
+                        m -> m.withOtherLanguages(trees.otherLanguages().orElseThrow())),
+                new Change(
+                        "withSecondTrees",
+                        m -> m.withSecondTrees(
+                                Trees.builder(m.secondColumns(), weights).build())),
+                new Change(
+                        "withSegmentModel",
+                        m -> m.withSegmentModel(donor.segmentModel().orElseThrow())),
+                new Change("withSubjectThreshold", m -> m.withSubjectThreshold(p / 2)),
+                new Change("withTemplates", m -> m.withTemplates(templates)),
+                new Change("withTopicModel", m -> m.withTopicModel(topic)),
+                new Change("without", m -> m.without(rule)));
+    }
+}
