@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.segmenter.Words;
+import org.parasift.classify.internal.text.Entities;
 import org.parasift.classify.internal.text.Punctuation;
 import org.parasift.features.text.Chars;
 import org.parasift.text.Paragraph;
@@ -84,6 +85,17 @@ final class MappedText {
             rest.append(text.charAt(i), offset(i));
         }
         return rest.build();
+    }
+
+    /** Decodes HTML entities, and normalizes the result. A text of nothing but encoded whitespace stays as it is. */
+    MappedText decoded() {
+        if (Entities.decode(text).length() == text.length()) {
+            return this;
+        }
+        Builder decoded = new Builder();
+        Entities.decode(text, (c, index) -> decoded.append(c, offset(index)));
+        MappedText result = decoded.build();
+        return result.text.isEmpty() ? this : result.normalized();
     }
 
     /** Composes accents and removes invisible characters, so that they affect neither patterns nor lengths. */

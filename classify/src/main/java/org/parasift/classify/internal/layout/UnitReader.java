@@ -23,12 +23,19 @@ public final class UnitReader {
     private final LineJoiner joiner;
     private final ParagraphDivider divider;
     private final boolean screens;
+    private final boolean decodesEntities;
 
     /** Creates a reader. If it {@code screens}, it skips the paragraphs in which a cheap test finds nothing to divide. */
     public UnitReader(Segmenter segmenter, EnglishCheck english, boolean screens) {
+        this(segmenter, english, screens, false);
+    }
+
+    /** Creates a reader that may also decode HTML entities, which would change the predictions of earlier models. */
+    public UnitReader(Segmenter segmenter, EnglishCheck english, boolean screens, boolean decodesEntities) {
         this.joiner = new LearnedJoiner(segmenter.gaps(), segmenter.joins()::score, english);
         this.divider = new ParagraphDivider(segmenter.gaps(), segmenter.margins(), english, screens);
         this.screens = screens;
+        this.decodesEntities = decodesEntities;
     }
 
     /** Finds the units of an article. Unless {@code divides}, each of its lines stays whole. */
@@ -45,6 +52,11 @@ public final class UnitReader {
         VisibleText visible = new VisibleText(lines, chars, markdown);
         MarkdownParagraphs found = new MarkdownParagraphs(lines, markdown, structure, visible);
         List<VisibleParagraph> paragraphs = normalized(chars.clone(), found.paragraphs());
+        if (decodesEntities && lines.text().indexOf('&') >= 0) {
+            paragraphs = paragraphs.stream()
+                    .map(paragraph -> paragraph.with(paragraph.visible().decoded()))
+                    .toList();
+        }
         if (!structure.isWrapped()) {
             paragraphs = joined(lines, paragraphs);
         }
