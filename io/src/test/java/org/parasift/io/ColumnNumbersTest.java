@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.QuoteMode;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,31 @@ class ColumnNumbersTest {
         """)
     void refusalsNameTheRemedy(String label, String text, String table, String message) {
         assertThatThrownBy(() -> read(stream(table), label, text)).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+        Category,Headline/a,One/b,Two                               => true
+        Ressort,Titel der Meldung/a,One/b,Two/a,Three/b,Four        => true
+        v1,v2/a,Talks resume/b,Troops leave                         => true
+        类别,标题/a,两国恢复边境谈判/b,军队撤出北部地区             => true
+        Stars,Review/5,Good/1,Bad                                   => true
+        a,Ok/b,Talks resume/a,Troops leave                          => false
+        c,Talks resume in Geneva today/a,One/b,Two/a,Three/b,Four   => false
+        3,Ok/1,Talks resume/2,Troops leave                          => false
+        a,One/b,Two/c,Three                                         => false
+        """)
+    void aHeaderIsRecognizedByTheRowsBelowIt(String table, boolean reported) throws IOException {
+        List<List<String>> rows = Stream.of(table.split("/", -1))
+                .map(row -> List.of(row.split(",", -1)))
+                .toList();
+        for (InputStream in : List.of(stream(table), new ByteArrayInputStream(TableFiles.xlsx(List.of(rows))))) {
+            try (DataReader reader = DataReaders.open(in, options("1", "2"), Optional.empty())) {
+                assertThat(reader.notices().lines())
+                        .filteredOn(line -> line.contains("looks like a header"))
+                        .hasSize(reported ? 1 : 0);
+            }
+        }
     }
 
     @Test

@@ -115,7 +115,7 @@ final class BinaryTableReader extends DataReader {
             try {
                 int width = cells.stream().mapToInt(List::size).max().orElseThrow();
                 Table found = header < 0
-                        ? new Table(sheet, suffix, Collections.nCopies(width, ""), false, cells.get(0))
+                        ? new Table(sheet, suffix, Collections.nCopies(width, ""), false, cells)
                         : new Table(sheet, suffix, cells.get(header), header > 0, List.of());
                 found.lastRow =
                         header < 0 ? head.get(0).number() - 1 : head.get(header).number();
@@ -176,13 +176,13 @@ final class BinaryTableReader extends DataReader {
         /** The number of the last row of a sheet that was returned, or of the header. */
         long lastRow;
 
-        /** {@code suffix} follows the file name in messages. Only a table without a header has a {@code firstRow}. */
-        Table(String sheet, String suffix, List<String> names, boolean belowTitle, List<String> firstRow) {
+        /** {@code suffix} follows the file name in messages. Only a table without a header has {@code firstRows}. */
+        Table(String sheet, String suffix, List<String> names, boolean belowTitle, List<List<String>> firstRows) {
             this.sheet = sheet;
             this.own = options.withName(options.name() + suffix);
-            this.columns = firstRow.isEmpty()
+            this.columns = firstRows.isEmpty()
                     ? new TableColumns(names, belowTitle, own, notices)
-                    : TableColumns.numbered(names.size(), firstRow, own, notices);
+                    : TableColumns.numbered(names.size(), firstRows, own, notices);
             this.header = new TableRow.Header(names, columns.text(), ',', "\n", "");
             this.layout = new ArticleFields(own, notices);
             this.sampler = new RowSampler(layout, columns.names(), this::read, () -> false);

@@ -1,8 +1,11 @@
 package org.parasift.train.io;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -17,6 +20,12 @@ import java.util.stream.IntStream;
 final class ColumnNumbers {
     /** A value with this many words is a text, not a column name. */
     private static final int MIN_WORDS = 3;
+
+    /** Up to four words that are not a number, an address or a sentence. */
+    private static final Pattern NAME =
+            Pattern.compile("(?=.{1,40}$)(?!https?:)[\\p{L}_#]\\S*+(?: \\S++){0,3}(?<![.!。])|N[or]\\.");
+
+    private static final Pattern NUMBER_OR_URL = Pattern.compile("[-+]?[0-9][-+0-9.,:/ TZ]*+|https?://\\S++");
 
     private ColumnNumbers() {}
 
@@ -57,10 +66,7 @@ final class ColumnNumbers {
         if (named == position && !fields.needed().stream().map(fields::name).allMatch(cells::contains)) {
             return false;
         }
-        List<String> values = below.stream()
-                .filter(row -> named < row.size() && !row.get(named).isBlank())
-                .map(row -> row.get(named).strip())
-                .toList();
+        List<String> values = values(below, named);
         long numbers =
                 values.stream().filter(value -> value.matches("[-+]?[0-9.,]+")).count();
         return values.isEmpty() ? !exists : 2 * numbers < values.size();
@@ -71,12 +77,54 @@ final class ColumnNumbers {
                 && (!FieldNames.mayBeName(cell) || cell.split("\\s+", MIN_WORDS).length == MIN_WORDS);
     }
 
-    /** Returns whether a first row that is read as data has a common name above the text or the label, or a typical column name. */
-    static boolean resemblesHeader(FieldNames fields, List<String> cells) {
+    /** Returns whether the first of some rows that are read as data seems to name the columns. */
+    static boolean resemblesHeader(FieldNames fields, List<List<String>> rows) {
+        List<String> first = rows.get(0).stream().map(String::strip).toList();
+        return hasCommonName(fields, first) || standsOut(fields, first, rows.subList(1, rows.size()));
+    }
+
+    /** Recognizes names in any language: a short text with a label of its own, above longer texts, numbers or repeated labels. */
+    private static boolean standsOut(FieldNames fields, List<String> first, List<List<String>> below) {
+        int text = FieldNames.number(fields.name(fields.leading())) - 1;
+        int label = fields.isWanted(Field.LABEL) ? FieldNames.number(fields.name(Field.LABEL)) - 1 : -1;
+        List<String> labels = values(below, label);
+        if (cell(first, text).isEmpty()
+                || labels.contains(cell(first, label))
+                || !first.stream()
+                        .allMatch(cell -> cell.isEmpty() || NAME.matcher(cell).matches())) {
+            return false;
+        }
+        int length = cell(first, text).length();
+        return Field.LABEL.others().contains(Field.plain(cell(first, label)))
+                || mostly(labels, value -> Collections.frequency(labels, value) > 1)
+                || mostly(values(below, text), value -> value.length() > 2 * length)
+                || IntStream.range(0, first.size())
+                        .anyMatch(i ->
+                                !first.get(i).isEmpty() && mostly(values(below, i), NUMBER_OR_URL.asMatchPredicate()));
+    }
+
+    private static boolean mostly(List<String> values, Predicate<String> test) {
+        return values.size() > 1 && values.stream().filter(test).count() >= 0.75 * values.size();
+    }
+
+    /** Returns the values of a column that are not blank. */
+    private static List<String> values(List<List<String>> rows, int column) {
+        return rows.stream()
+                .map(row -> cell(row, column))
+                .filter(value -> !value.isEmpty())
+                .toList();
+    }
+
+    private static String cell(List<String> row, int column) {
+        return column >= 0 && column < row.size() ? row.get(column).strip() : "";
+    }
+
+    /** Returns whether a row has a common name above the text or the label, or a typical column name. */
+    private static boolean hasCommonName(FieldNames fields, List<String> cells) {
         return cells.stream().map(Field::plain).anyMatch(Set.of("id", "label", "url")::contains)
                 || fields.needed().stream().anyMatch(field -> {
                     int column = FieldNames.number(fields.name(field)) - 1;
-                    String cell = column >= 0 && column < cells.size() ? Field.plain(cells.get(column)) : "";
+                    String cell = Field.plain(cell(cells, column));
                     return cell.equals(field.usual()) || (field == Field.TEXT && TextField.isName(cell));
                 });
     }

@@ -62,10 +62,10 @@ final class TableColumns {
     }
 
     /** Locates the fields of a table without a header by their numbers. */
-    static TableColumns numbered(int width, List<String> firstRow, RecordOptions options, Notices notices) {
+    static TableColumns numbered(int width, List<List<String>> firstRows, RecordOptions options, Notices notices) {
         options.fields().requireNumbers(width);
         TableRow.Header absent = new TableRow.Header(Collections.nCopies(width, ""), 0, ',', "\n", "");
-        if (ColumnNumbers.resemblesHeader(options.fields(), firstRow)) {
+        if (ColumnNumbers.resemblesHeader(options.fields(), firstRows)) {
             notices.add(
                     "the first row looks like a header, but is read as data (give column names instead of numbers)",
                     options.name());

@@ -20,15 +20,10 @@ import org.parasift.train.io.RowSplitter.Quotes;
  * @param row splits the remaining rows
  * @param line the line after the header, counted from 1
  * @param title whether anything but blank lines precedes the header
- * @param firstRow the first row of a table without a header
+ * @param firstRows the first rows of a table without a header
  */
 record TableHeader(
-        char separator,
-        List<String> names,
-        RowSplitter row,
-        long line,
-        boolean title,
-        Optional<FirstRows.Row> firstRow) {
+        char separator, List<String> names, RowSplitter row, long line, boolean title, Optional<FirstRows> firstRows) {
     private static final String SEPARATORS = ",;\t|";
 
     private static final int HEAD = 1 << 16;
@@ -94,7 +89,12 @@ record TableHeader(
                 row,
                 skipped > 0 ? 2 : 1,
                 false,
-                Optional.of(sample.rows().get(0)));
+                Optional.of(sample));
+    }
+
+    /** Returns the first row of a table without a header. */
+    Optional<FirstRows.Row> firstRow() {
+        return firstRows.map(sample -> sample.rows().get(0));
     }
 
     private static String separators(ByteWindow window) {

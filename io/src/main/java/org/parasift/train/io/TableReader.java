@@ -69,7 +69,7 @@ public final class TableReader extends DataReader {
 
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
-        this.columns = header.firstRow()
+        this.columns = header.firstRows()
                 .map(first -> TableColumns.numbered(width, first.cells(), options, notices))
                 .orElseGet(() -> new TableColumns(header.names(), header.title(), options, notices));
         this.sampler = new RowSampler(
