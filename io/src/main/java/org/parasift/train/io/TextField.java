@@ -5,11 +5,13 @@ import static org.parasift.train.io.MalformedDataException.quote;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.io.internal.json.NestedFields;
 
 /**
@@ -46,8 +48,16 @@ final class TextField {
     private static final Pattern SERIALIZED = Pattern.compile("\\s*+(?:\\[\\s*+[\\[\\]{\"']|\\{)");
 
     /** A member that reports a failed request, as its plain name and its value. */
-    private static final Pattern FAILURE = Pattern.compile(
-            "(?is)(?:code|status|statuscode)=(?:[45]\\d\\d(?:\\.0)?|error|fail)|(?:success|ok)=false|error=(?!false$|0$).+");
+    private static final Pattern FAILURE =
+            Pattern.compile("(?is)(?:code|status|statuscode)=(?:[45]\\d\\d(?:\\.0)?|error|fail)|(?:success|ok)=false");
+
+    /** The values of a member {@code error} that report no error, in lower case and with only their letters and digits. */
+    private static final Pattern NO_ERROR = Pattern.compile(
+            "0*|2000?|f|false|n|no|na|nan|nil|null|undefined|empty|ok|okay"
+                    + "|success(?:ful)?|(?:err(?:or)?)?none|noerr(?:ors?)?(?:found|occurred|reported|detected)?|notapplicable");
+
+    /** What says nothing in such a value: the names in an object, and punctuation. */
+    private static final Pattern ERROR_SYNTAX = Pattern.compile("[\"']\\w++[\"']\\s*+:|[^\\p{L}\\p{N},]");
 
     private enum Kind {
         KNOWN,
@@ -255,10 +265,17 @@ final class TextField {
         }
         boolean failed = IntStream.range(0, names.size())
                 .filter(i -> !isEmpty(values.apply(i)))
-                .anyMatch(i -> FAILURE.matcher(Field.plain(names.get(i)) + "=" + values.apply(i))
-                        .matches());
+                .anyMatch(i -> reportsFailure(Field.plain(names.get(i)), values.apply(i)));
         String reason = ERROR + " (expected an article, not " + quote(text) + "; --text-field "
                 + quote(String.join(".", path)) + " reads it as one)";
         return failed ? Optional.of(reason) : Optional.empty();
+    }
+
+    private static boolean reportsFailure(String name, String value) {
+        if (!name.equals("error")) {
+            return FAILURE.matcher(name + "=" + value).matches();
+        }
+        String parts = ERROR_SYNTAX.matcher(value).replaceAll("").toLowerCase(Locale.ROOT);
+        return !Stream.of(parts.split(",", -1)).allMatch(NO_ERROR.asMatchPredicate());
     }
 }
