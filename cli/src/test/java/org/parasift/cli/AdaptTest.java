@@ -41,6 +41,26 @@ class AdaptTest {
     }
 
     @Test
+    void aTextColumnAppliesOnlyToTheFilesThatHaveIt() throws IOException {
+        Path named = Files.writeString(root.resolve("named.csv"), "id,words\n1,Talks resume\n");
+        Path table = Files.writeString(root.resolve("table.csv"), "id,text\n1,Troops leave\n");
+        Path records = Files.writeString(root.resolve("records.jsonl"), "{\"text\": \"Envoy returns\"}\n");
+        Run run = Run.in(
+                root,
+                "",
+                "adapt",
+                "--unlabelled=" + named,
+                "--unlabelled=" + table,
+                "--unlabelled=" + records,
+                "--text-column=words",
+                "-o",
+                root.resolve("x.psm"));
+        assertThat(run.err())
+                .contains("3 articles (expected", "table.csv: ignored", "records.jsonl: ignored")
+                .doesNotContain("named.csv: ignored");
+    }
+
+    @Test
     void aSiteTakesArticlesAndAModelOfNews() throws IOException {
         Path linear = root.resolve("linear.psm");
         assertThat(Run.in(root, "", "train", Run.SEEDS, "--from-scratch", "-o", linear)

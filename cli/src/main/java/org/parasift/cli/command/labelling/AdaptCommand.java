@@ -86,7 +86,7 @@ public final class AdaptCommand extends BaseCommand {
         Path to = Objects.requireNonNull(output);
         Model old = model.readNews(console);
         List<RawArticle> crawl = labels == null
-                ? UnlabelledArticles.read(console, unlabelled, columns.readOptions())
+                ? UnlabelledArticles.readWhereApplicable(console, unlabelled, columns.readOptions())
                 : UnlabelledArticles.read(console, unlabelled, columns);
         List<Article> articles = crawl.stream().map(RawArticle::article).toList();
         if (articles.size() < MIN_ARTICLES) {

@@ -29,9 +29,7 @@ public final class UnlabelledArticles {
     /** Like {@link #read(Console, List)}, with the column names and other options of the user. */
     public static List<RawArticle> read(Console console, List<String> names, ReadOptions options) throws IOException {
         List<RawArticle> articles = new ArrayList<>();
-        try (Documents documents = Documents.open(names, options.withJoined(true), console.in())) {
-            read(console, documents, false, text -> articles.add(article(text, articles.size())));
-        }
+        addTo(articles, console, names, options);
         return articles;
     }
 
@@ -43,6 +41,34 @@ public final class UnlabelledArticles {
         boolean files = names.stream().allMatch(name -> Files.isRegularFile(Path.of(name)));
         boolean own = files && !begins(names, ReadOptions.DEFAULT) && begins(names, ofLabels.readOptions());
         return read(console, names, own ? ofLabels.readOptions() : ReadOptions.DEFAULT);
+    }
+
+    /** Reads with the user's options, except for the files and folders whose first record can be read only without them. */
+    public static List<RawArticle> readWhereApplicable(Console console, List<String> names, ReadOptions options)
+            throws IOException {
+        List<String> withOptions = new ArrayList<>();
+        List<RawArticle> articles = new ArrayList<>();
+        for (String name : names) {
+            List<String> input = List.of(name);
+            boolean rereadable = Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name));
+            if (rereadable && !begins(input, options) && begins(input, ReadOptions.DEFAULT)) {
+                console.complain(name + ": ignored the column and format options, which do not fit this input");
+                addTo(articles, console, input, ReadOptions.DEFAULT);
+            } else {
+                withOptions.add(name);
+            }
+        }
+        if (!withOptions.isEmpty()) {
+            addTo(articles, console, withOptions, options);
+        }
+        return articles;
+    }
+
+    private static void addTo(List<RawArticle> articles, Console console, List<String> names, ReadOptions options)
+            throws IOException {
+        try (Documents documents = Documents.open(names, options.withJoined(true), console.in())) {
+            read(console, documents, false, text -> articles.add(article(text, articles.size())));
+        }
     }
 
     private static boolean begins(List<String> names, ReadOptions options) throws IOException {
