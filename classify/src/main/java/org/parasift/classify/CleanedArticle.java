@@ -178,6 +178,17 @@ public final class CleanedArticle {
         return offTopic && removedParagraphs == verdicts.size();
     }
 
+    /**
+     * Returns whether the topic filter removed the whole article.
+     *
+     * @return {@link #isDroppedAsOffTopic}, unless the filter was off, so that the article was removed only as boilerplate
+     */
+    public boolean isDroppedByTopicFilter() {
+        return isDroppedAsOffTopic()
+                && classifier.model().judgesSubject()
+                && !classifier.settings().anyTopic();
+    }
+
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */
     public Optional<Topic> topic() {
         return analysis.topic();

@@ -26,6 +26,19 @@ class CleanSummaryTest {
     Path root;
 
     @Test
+    void anArticleThatIsEmptiedWithoutTheFilterIsNotDroppedAsOffTopic() {
+        for (String option : List.of("--any-topic", "--keep-articles-with=the")) {
+            assertThat(clean(FOOTBALL, option, "--drop", "the", "--report", report())
+                            .err())
+                    .contains("dropped 0 as off-topic", "1 emptied");
+            assertThat(report()).content().contains("dropped 0 as off-topic");
+        }
+        assertThat(clean(FOOTBALL, "--any-topic", "--drop", "the", "--skip-off-topic")
+                        .err())
+                .contains("kept 0", "1 left out");
+    }
+
+    @Test
     void theRunEndsWithTheArticlesAndTheRemovedText() {
         int teaser = TEASER.length();
         int talks = TALKS.length() + 1 + teaser;

@@ -60,7 +60,7 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
 
     /** Returns whether the topic filter removed text. A phrase rule may have kept some paragraphs. */
     boolean isDropped() {
-        return cleaned.isDroppedAsOffTopic() || cleaned.removedCount() > anyTopic.removedCount();
+        return cleaned.isDroppedByTopicFilter() || cleaned.removedCount() > anyTopic.removedCount();
     }
 
     private static Topic topic(CleanedArticle cleaned) {

@@ -442,7 +442,8 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private RecordCleaner recordCleaner() {
-        CleaningTally tally = new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates());
+        CleaningTally tally =
+                new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates(), skipOffTopic);
         ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(
                 cleaner, input, detailedRecords(), tally, requestField, batches, cannotClean, removed != null);

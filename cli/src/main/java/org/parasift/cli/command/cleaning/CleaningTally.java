@@ -27,7 +27,8 @@ record CleaningTally(
         @Nullable Rejects rejects,
         OverwriteGuard guard,
         @Nullable CleaningReport report,
-        boolean usesTemplates) {
+        boolean usesTemplates,
+        boolean skipsOffTopic) {
     /** Prepares an article for the report, if there is one, while the worker thread still holds its analysis. */
     @Nullable
     Reported prepare(Document.Text text, CleanedArticle result) {
@@ -62,7 +63,7 @@ record CleaningTally(
 
     private void count(CleanedArticle article) {
         outcomes.count(article);
-        summary.add(article);
+        summary.add(article, skipsOffTopic);
     }
 
     /** Saves an article that could not be cleaned with the rejects, because it may be in no other output. */

@@ -36,10 +36,16 @@ public final class CleaningSummary {
         }
     }
 
-    /** Counts an article. It is kept unless it was {@linkplain CleanedArticle#isDroppedAsOffTopic dropped as off-topic}. */
+    /** Counts an article. It is kept unless the {@linkplain CleanedArticle#isDroppedByTopicFilter topic filter dropped it}. */
     public void add(CleanedArticle article) {
+        add(article, false);
+    }
+
+    /** Counts an article of a run that may leave out empty off-topic articles, which it does even without the filter. */
+    public void add(CleanedArticle article, boolean skipsOffTopic) {
         all.add(article);
-        if (!article.isDroppedAsOffTopic()) {
+        boolean dropped = skipsOffTopic ? article.isDroppedAsOffTopic() : article.isDroppedByTopicFilter();
+        if (!dropped) {
             kept.add(article);
         }
     }
