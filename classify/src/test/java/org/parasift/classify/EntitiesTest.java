@@ -15,7 +15,8 @@ import org.parasift.classify.internal.text.Entities;
 import org.parasift.text.ParagraphSplitter;
 
 class EntitiesTest {
-    private static final String STORY = "Chile&rsquo;s army reopened the border crossing on Monday after talks in La Paz.";
+    private static final String STORY =
+            "Chile&rsquo;s army reopened the border crossing on Monday after talks in La Paz.";
 
     private static UnitLayout read(String text, boolean decodes) {
         Model model = ParagraphClassifier.builtIn().model();
@@ -49,13 +50,16 @@ class EntitiesTest {
 
     @Test
     void noCutLiesInsideAnEntity() {
-        List<String> parts = List.of(STORY, STORY, " ", "&nbsp;", "&quot;", "&#x1F449;", "&zwnj;", "&copy; Sign up", "\n", "**");
+        List<String> parts =
+                List.of(STORY, STORY, " ", "&nbsp;", "&quot;", "&#x1F449;", "&zwnj;", "&copy; Sign up", "\n", "**");
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {
             String text = random.ints(30, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
             for (SourceRange range : read(text, true).ranges()) {
                 assertThat(Entities.decode(text.substring(range.start(), range.end())))
-                        .as(text).isNotEmpty().doesNotContain("&", ";");
+                        .as(text)
+                        .isNotEmpty()
+                        .doesNotContain("&", ";");
             }
         }
     }

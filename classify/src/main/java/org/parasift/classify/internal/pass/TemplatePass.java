@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +19,13 @@ import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segmenter.Segment;
+import org.parasift.classify.internal.template.TemplateExtent;
+import org.parasift.classify.internal.template.TemplateExtent.End;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.template.TemplateKeys;
 import org.parasift.classify.internal.template.VisibleWords;
+import org.parasift.classify.internal.text.Entities;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
@@ -28,6 +33,7 @@ import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
 
 /**
  * Overrides the decisions on units that match a site template. A unit of several lines is dropped only if all of them
@@ -38,14 +44,25 @@ public final class TemplatePass implements Pass {
     /** The log-odds of a decision that was made by hand. */
     private static final double CERTAIN = 16;
 
+    /** An unpunctuated segment ends at a gap whose log-odds of a line break exceed those of its inner gaps by this much. */
+    private static final double CLEAR_LEAD = 2;
+
     private final TemplateIndex index;
     private final String dropLabel;
     private final TextModelScorer textScorer;
     private final TemplateKeys keys = new TemplateKeys();
     private final TemplateKeys visibleKeys = new TemplateKeys();
+    private final TemplateKeys decodedKeys = new TemplateKeys();
+    private final TemplateExtent extent = new TemplateExtent();
 
     /** An article with the keys of its title and its sites. */
-    private record Source(Article article, VisibleWords visible, long headline, long site, long literalSite) {}
+    private record Source(
+            Article article,
+            @Nullable UnitLayout layout,
+            VisibleWords visible,
+            long headline,
+            long site,
+            long literalSite) {}
 
     public TemplatePass(TemplateIndex index, String dropLabel, TextModelScorer textScorer) {
         this.index = index;
@@ -64,8 +81,9 @@ public final class TemplatePass implements Pass {
                 || table.filteredTopic().status() == Topic.Status.OFF_TOPIC) {
             return;
         }
-        keys.open(table.settings().title());
-        Source source = new Source(article, new VisibleWords(article), keys.key(Match.WORDS), site, literalSite);
+        keys.open(Entities.decode(table.settings().title()));
+        Source source = new Source(
+                article, table.layout(), new VisibleWords(article), keys.key(Match.WORDS), site, literalSite);
         List<SourceRange> ranges = contentRanges(table, article);
         Map<SourceRange, Unit> separated = new HashMap<>();
         for (int first = 0, end; first < ranges.size(); first = end) {
@@ -155,26 +173,58 @@ public final class TemplatePass implements Pass {
         boolean allDropped = true;
         for (SourceRange range : ranges) {
             List<TemplateKeys> forms = open(source, range);
-            Template template = index.find(source.site, source.literalSite, forms, score(unit));
+            TemplateKeys text = forms.get(forms.size() - 1);
+            Predicate<Template> mayDrop = found -> score(unit) >= found.minScore()
+                    && (isDroppedAnyway(unit, source) || extent.covers(found, text, end(source, range)));
+            Template template = index.find(source.site, source.literalSite, forms, mayDrop);
             if (template != null && template.action() == Action.KEEP) {
                 return template;
             }
             // An article's own headline recurs as a teaser in other articles.
-            allDropped &= template != null && forms.get(forms.size() - 1).key(Match.WORDS) != source.headline;
+            allDropped &= template != null && text.key(Match.WORDS) != source.headline;
             dropping = dropping == null ? template : dropping;
         }
         return allDropped ? dropping : null;
     }
 
-    /** Opens the forms of a range, the visible text last. Templates of version 0.4.0 hold Markdown source. */
+    /** A unit that is tied to a neighbour may still stay with it. */
+    private static boolean isDroppedAnyway(Unit unit, Source source) {
+        return unit.decision == Decision.DROP && !isTied(source, unit.index) && !isTied(source, unit.index + 1);
+    }
+
+    private static boolean isTied(Source source, int unit) {
+        return source.layout != null && source.layout.tied().get(unit);
+    }
+
+    private static End end(Source source, SourceRange range) {
+        Paragraph line = source.article.paragraphs().get(range.line());
+        if (range.start() == line.start() && range.end() == line.end()) {
+            return source.article.paragraphs().size() > 1 ? End.LINE : End.SEGMENT;
+        }
+        UnitLayout layout = source.layout;
+        if (layout == null || !isTied(source, range.unit() + 1)) {
+            return End.SEGMENT;
+        }
+        Segment segment = layout.segments().get(range.unit());
+        return segment.after().lineBreak() - segment.inside().lineBreak() < CLEAR_LEAD ? End.DOUBTFUL : End.SEGMENT;
+    }
+
+    /** Opens the forms of a range, the text that a reader sees last. Templates of version 0.4.0 hold Markdown source. */
     private List<TemplateKeys> open(Source source, SourceRange range) {
         keys.open(source.article.text(), range.start(), range.end());
         String visible = source.visible.of(range.start(), range.end());
-        if (visible.length() == range.end() - range.start()) {
-            return List.of(keys);
+        String decoded = Entities.decode(visible);
+        List<TemplateKeys> forms = new ArrayList<>(3);
+        forms.add(keys);
+        if (visible.length() < range.end() - range.start()) {
+            visibleKeys.open(visible);
+            forms.add(visibleKeys);
         }
-        visibleKeys.open(visible);
-        return List.of(keys, visibleKeys);
+        if (decoded.length() < visible.length()) {
+            decodedKeys.open(ParagraphSplitter.trim(decoded));
+            forms.add(decodedKeys);
+        }
+        return forms;
     }
 
     private void apply(Template template, Unit unit) {

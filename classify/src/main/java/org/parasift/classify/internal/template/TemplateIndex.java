@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
@@ -74,23 +75,24 @@ public final class TemplateIndex {
     /**
      * Returns the first template that keeps or drops a line, or null. The two sites have equal rank, so keeping wins.
      *
-     * @param forms have the line open: its source, and its visible text if that differs
-     * @param score the spam probability that the model gives the line
+     * @param forms have the line open: its source, and its visible and decoded text if these differ
+     * @param mayDrop tests whether a matching template may drop the line
      */
-    public @Nullable Template find(long site, long literalSite, List<TemplateKeys> forms, double score) {
-        Template own = site == EVERY_SITE ? null : findOn(site, forms, score);
+    public @Nullable Template find(long site, long literalSite, List<TemplateKeys> forms, Predicate<Template> mayDrop) {
+        Template own = site == EVERY_SITE ? null : findOn(site, forms, mayDrop);
         if (literalSite == EVERY_SITE_BY_NAME) {
-            Template general = findOn(EVERY_SITE, forms, score);
+            Template general = findOn(EVERY_SITE, forms, mayDrop);
             return general == null ? own : preferred(general, own == null ? general : own);
         }
-        Template literal = literalSite == site || literalSite == EVERY_SITE ? null : findOn(literalSite, forms, score);
+        Template literal =
+                literalSite == site || literalSite == EVERY_SITE ? null : findOn(literalSite, forms, mayDrop);
         if (literal != null) {
             return own == null ? literal : preferred(own, literal);
         }
-        return own != null ? own : findOn(EVERY_SITE, forms, score);
+        return own != null ? own : findOn(EVERY_SITE, forms, mayDrop);
     }
 
-    private @Nullable Template findOn(long site, List<TemplateKeys> forms, double score) {
+    private @Nullable Template findOn(long site, List<TemplateKeys> forms, Predicate<Template> mayDrop) {
         if (!sites.contains(site)) {
             return null;
         }
@@ -99,7 +101,7 @@ public final class TemplateIndex {
             for (TemplateKeys form : forms) {
                 long key = form.key(match);
                 Template template = key == TemplateKeys.NONE ? null : templates.get(TemplateKeys.mix(key, site));
-                if (template != null && (template.action() == Action.KEEP || score >= template.minScore())) {
+                if (template != null && (template.action() == Action.KEEP || mayDrop.test(template))) {
                     found = found == null ? template : preferred(found, template);
                 }
             }

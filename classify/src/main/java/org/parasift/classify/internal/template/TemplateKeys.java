@@ -79,6 +79,19 @@ public final class TemplateKeys {
         };
     }
 
+    /** Returns the text that has the open line from {@link #start} to {@link #end}, exclusive. */
+    String text() {
+        return text;
+    }
+
+    int start() {
+        return start;
+    }
+
+    int end() {
+        return start + length;
+    }
+
     /** Returns the tokens of the open line. */
     Tokens tokens() {
         return tokens;
@@ -171,7 +184,7 @@ public final class TemplateKeys {
     }
 
     /** Returns the number of tokens before the first separator if they are few and more follow, or else 0. */
-    private int prefixEnd() {
+    int prefixEnd() {
         for (int next = 1; next < tokens.size() && next <= MAX_PREFIX_TOKENS; next++) {
             int end = tokens.end(next - 1);
             if (end - tokens.start(0) > MAX_PREFIX_CHARS || isNumber(next - 1)) {

@@ -1,8 +1,8 @@
 /**
  * Learns and looks up site templates. Internal: may change in any release.
  *
- * <p>{@code TemplateKeys} decides which lines are the same, and {@code TemplateIndex} finds the template of a line. Learning
- * has four steps, of which Spark replaces the second with its own aggregations:
+ * <p>{@code TemplateKeys} decides which lines are the same, and {@code TemplateIndex} finds the template of a line.
+ * {@code TemplateExtent} rejects a match that may include story text. Learning has four steps, of which Spark replaces the second with its own aggregations:
  *
  * <ol>
  *   <li>{@code ArticleLines} hashes the lines of each article.
