@@ -549,7 +549,7 @@ public final class Model {
                 ? parts
                 : parts.withTopic(new TopicFilter(topic.model().inOneLanguage(), topic.enabled()));
         if (scorer() instanceof NetworkScorer network) {
-            english = english.withScorer(new NetworkScorer(network.network(), false));
+            english = english.withScorer(new NetworkScorer(network.network(), false, network.generation()));
         }
         return rescored(english.withOtherLanguages(null));
     }
@@ -594,7 +594,7 @@ public final class Model {
         return new Model(parts, other);
     }
 
-    private Model with(TreeScorer other) {
+    Model with(Scorer other) {
         return new Model(parts.withScorer(other), metadata);
     }
 

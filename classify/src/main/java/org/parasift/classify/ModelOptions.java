@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.classify.internal.network.Safeguards;
 import org.parasift.classify.internal.template.TemplateThresholds;
 
 /**
@@ -15,16 +14,14 @@ import org.parasift.classify.internal.template.TemplateThresholds;
  * @param markupRelease the release that introduced this markup model; empty for that of release 0.3.0
  * @param topicDropThreshold the drop threshold that the topic filter keeps after {@link Model#withDropThreshold}
  * @param templateThresholds the thresholds for learning site templates; empty for those of release 0.5.0
- * @param hasSafeguards whether the {@link Safeguards} apply to a network
  */
 record ModelOptions(
         boolean usesMarkup,
         Optional<String> markupRelease,
         OptionalDouble topicDropThreshold,
-        Optional<TemplateThresholds> templateThresholds,
-        boolean hasSafeguards) {
+        Optional<TemplateThresholds> templateThresholds) {
     static final ModelOptions NONE =
-            new ModelOptions(false, Optional.empty(), OptionalDouble.empty(), Optional.empty(), false);
+            new ModelOptions(false, Optional.empty(), OptionalDouble.empty(), Optional.empty());
 
     /** The first release with the current built-in markup model. */
     static final String CURRENT_MARKUP = "0.4.0";
@@ -36,18 +33,13 @@ record ModelOptions(
 
     /** Returns a copy that uses the current built-in markup model. */
     ModelOptions withBuiltInMarkup() {
-        return new ModelOptions(
-                true, Optional.of(CURRENT_MARKUP), topicDropThreshold, templateThresholds, hasSafeguards);
+        return new ModelOptions(true, Optional.of(CURRENT_MARKUP), topicDropThreshold, templateThresholds);
     }
 
     /** Fixes the drop threshold of the topic filter, unless it is already fixed. */
     ModelOptions keepingTopicDropThreshold(double threshold) {
         return new ModelOptions(
-                usesMarkup,
-                markupRelease,
-                OptionalDouble.of(topicDropThreshold.orElse(threshold)),
-                templateThresholds,
-                hasSafeguards);
+                usesMarkup, markupRelease, OptionalDouble.of(topicDropThreshold.orElse(threshold)), templateThresholds);
     }
 
     /** Returns the thresholds of the topic filter, given those for paragraphs. */
@@ -62,7 +54,7 @@ record ModelOptions(
     /**
      * Reads the options that a manifest mentions, and keeps the others.
      *
-     * @throws IllegalArgumentException if an entry is malformed
+     * @throws IllegalArgumentException if a threshold is not a number
      */
     ModelOptions updatedFrom(Map<String, String> manifest) {
         String markup = manifest.get(MARKUP);
@@ -71,8 +63,7 @@ record ModelOptions(
                 markup == null ? usesMarkup : markup.equals(BUILT_IN),
                 Optional.ofNullable(manifest.get(MARKUP_RELEASE)).or(() -> markupRelease),
                 threshold == null ? topicDropThreshold : OptionalDouble.of(Double.parseDouble(threshold)),
-                TemplateThresholds.of(manifest).or(() -> templateThresholds),
-                Safeguards.enabledBy(manifest).orElse(hasSafeguards));
+                TemplateThresholds.of(manifest).or(() -> templateThresholds));
     }
 
     /** Returns a manifest that has these options. A stored threshold keeps its spelling, so that its file keeps its bytes. */
@@ -85,9 +76,6 @@ record ModelOptions(
         topicDropThreshold.ifPresent(
                 threshold -> entries.putIfAbsent(TOPIC_DROP_THRESHOLD, Double.toString(threshold)));
         templateThresholds.ifPresent(own -> entries.putIfAbsent(TemplateThresholds.KEY, own.toString()));
-        if (hasSafeguards) {
-            entries.put(Safeguards.KEY, Safeguards.VERSION);
-        }
         return entries;
     }
 }

@@ -38,9 +38,6 @@ final class ModelSections {
         "FINE", "LANG", "LGID", "SEGM", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
-    /** Identifies the encoder and the passes of a network, which its structure does not show. */
-    private static final int NETWORK_GENERATION = 1;
-
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
@@ -105,7 +102,7 @@ final class ModelSections {
             out.optional("CTXT", tree.second().map(Ensemble::nodes), TreeSection::write);
         } else if (model.scorer() instanceof NetworkScorer network) {
             out.section("NETW", to -> {
-                to.writeInt(NETWORK_GENERATION);
+                to.writeInt(network.generation());
                 to.writeBoolean(network.cleansOtherLanguages());
                 NetworkSection.write(network.network(), to);
             });
@@ -218,11 +215,11 @@ final class ModelSections {
 
     private static Scorer readNetwork(ModelReader from) {
         int generation = from.readInt("network generation");
-        if (generation != NETWORK_GENERATION) {
+        if (generation < 1 || generation > NetworkScorer.LATEST_GENERATION) {
             throw new ModelFormatException("network generation " + generation + " is unknown to this version");
         }
         boolean cleansOtherLanguages = from.readChoice(2, "network languages") == 1;
-        return new NetworkScorer(NetworkSection.read(from), cleansOtherLanguages);
+        return new NetworkScorer(NetworkSection.read(from), cleansOtherLanguages, generation);
     }
 
     private static ModelMetadata readMetadata(ModelContainer file, int labels) {

@@ -37,7 +37,7 @@ public final class NetworkRows {
     public NetworkRows(Model parts, SubwordVectors vectors) {
         this.parts = parts;
         this.english = parts.languageIdModel().orElseThrow().detector().englishCheck();
-        this.reader = new UnitReader(parts.segmentModel().orElseThrow().segmenter(), english, false);
+        this.reader = new UnitReader(parts.segmentModel().orElseThrow().segmenter(), english, false, true);
         this.inputs = new NetworkInputs(vectors);
     }
 
@@ -95,7 +95,7 @@ public final class NetworkRows {
                 recipe,
                 parts.labels(),
                 Link.EITHER,
-                new NetworkScorer(network, true),
+                new NetworkScorer(network, true, NetworkScorer.LATEST_GENERATION),
                 Knowledge.NONE,
                 parts.topicFilter().orElse(null),
                 null,

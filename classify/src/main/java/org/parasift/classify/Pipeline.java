@@ -69,7 +69,6 @@ final class Pipeline {
                 metadata.policy(),
                 metadata.options().topicPolicy(metadata.policy()),
                 parts.omitted(),
-                metadata.options().hasSafeguards(),
                 parts.templates().index(),
                 Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter));
     }

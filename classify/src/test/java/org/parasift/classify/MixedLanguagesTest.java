@@ -116,12 +116,15 @@ class MixedLanguagesTest {
     void otherFormsOfUnreadableTextAreKeptToo() {
         String japanese = "ペルーとエクアドルは月曜日、11日間閉鎖されていた国境の橋を再開した。\n両国は今後も協議を続ける。\n";
         String legacy = new String(japanese.getBytes(Charset.forName("Shift_JIS")), Charset.forName("windows-1252"));
+        assertThat(ArticleCleaner.builtIn().clean(legacy).outcome()).isEqualTo(Outcome.WRONG_CHARSET);
+    }
+
+    @Test
+    void aTextOfEntitiesIsDecoded() {
         String references = HINDI.chars()
                 .mapToObj(c -> c < 0x80 ? Character.toString(c) : "&#" + c + ";")
                 .collect(Collectors.joining());
-        for (String text : List.of(legacy, references)) {
-            assertThat(ArticleCleaner.builtIn().clean(text).outcome()).isEqualTo(Outcome.WRONG_CHARSET);
-        }
+        assertThat(ArticleCleaner.builtIn().clean(references).language()).isEqualTo("hi");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -10,15 +9,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.network.Network;
 import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.network.Safeguards;
 import org.parasift.text.Article;
 
 /** Tests the rules for short items and captions, mostly with networks that give every unit the same score. */
 class NetworkSafeguardsTest {
-    private static final Model UNGUARDED = NetworkTest.constant(9, Output.ERROR_PAGE, Network.Offsets.NONE);
-    private static final Model ALL_ERRORS = guarded(UNGUARDED);
-    private static final Model ALL_STORY = guarded(NetworkTest.constant(-2, Output.REPEAT, Network.Offsets.NONE));
-    private static final Model BUILT_IN = guarded(ParagraphClassifier.builtIn().model());
+    private static final Model ALL_ERRORS = NetworkTest.constant(9, Output.ERROR_PAGE, Network.Offsets.NONE);
+    private static final Model ALL_STORY = NetworkTest.constant(-2, Output.REPEAT, Network.Offsets.NONE);
+    private static final Model BUILT_IN = ParagraphClassifier.builtIn().model();
 
     private static final String HEADLINE = "Hackers take Latvian ministry websites offline";
     private static final String CAPTION =
@@ -27,10 +24,6 @@ class NetworkSafeguardsTest {
             "The foreign ministers of Chile and Peru agreed on Tuesday to patrol their border together, after months of talks.\n\n";
     private static final String AFTER =
             "\n\nBolivia said that it would study the agreement, and warned against a build-up of troops in the region.";
-
-    private static Model guarded(Model model) {
-        return model.withManifest(Map.of(Safeguards.KEY, Safeguards.VERSION));
-    }
 
     private static ArticleCleaner cleaner(Model model) {
         return ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic();
@@ -83,7 +76,7 @@ class NetworkSafeguardsTest {
         CleanedArticle cleaned = cleaner(ALL_ERRORS).clean(text);
         assertThat(cleaned.text()).isBlank();
         assertThat(cleaned.outcome()).isEqualTo(Outcome.ERROR_PAGE);
-        Model allPrompts = guarded(NetworkTest.constant(9, Output.PROMO, Network.Offsets.NONE));
+        Model allPrompts = NetworkTest.constant(9, Output.PROMO, Network.Offsets.NONE);
         assertThat(cleaner(allPrompts).clean(text).text()).isBlank();
     }
 
@@ -136,10 +129,8 @@ class NetworkSafeguardsTest {
                         .clean(HEADLINE)
                         .text())
                 .contains(HEADLINE);
-        assertThat(cleaner(UNGUARDED).clean(HEADLINE).outcome()).isEqualTo(Outcome.ERROR_PAGE);
-        assertThatThrownBy(() -> copy.withManifest(Map.of(Safeguards.KEY, "2")))
-                .hasMessageContaining("expected 0 or 1");
-    }
+        assertThat(cleaner(NetworkTest.withoutSafeguards(ALL_ERRORS)).clean(HEADLINE).outcome()).isEqualTo(Outcome.ERROR_PAGE);
+        }
 
     @ParameterizedTest
     @ValueSource(

@@ -18,6 +18,7 @@ import org.parasift.classify.internal.network.Dense;
 import org.parasift.classify.internal.network.Layers;
 import org.parasift.classify.internal.network.Network;
 import org.parasift.classify.internal.network.Output;
+import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Idf;
@@ -69,6 +70,11 @@ class NetworkTest {
         return new NetworkRows(ParagraphClassifier.builtIn().model(), vectors)
                 .model(new Network(vectors, embeddings, layers, offsets), FeatureRecipe.articles())
                 .with(new DecisionPolicy("spam", 0.2, 0.8));
+    }
+
+    /** Returns the model as release 0.6.0 would have stored it. */
+    static Model withoutSafeguards(Model model) {
+        return model.with(new NetworkScorer(NetworkRows.networkOf(model).orElseThrow(), true, 1));
     }
 
     /** Returns a model that gives every unit the same spam score and kind. */
@@ -180,7 +186,7 @@ class NetworkTest {
     @CsvSource({"TEASER, link to other stories", "BYLINE, byline or author note", "ERROR_PAGE, error or bot-check page"
     })
     void theReasonIsThePredictedKind(Output kind, String reason) {
-        ParagraphClassifier classifier = ParagraphClassifier.of(constant(5, kind, Network.Offsets.NONE));
+        ParagraphClassifier classifier = ParagraphClassifier.of(withoutSafeguards(constant(5, kind, Network.Offsets.NONE)));
         assertThat(ArticleCleaner.of(classifier).clean(ARTICLE).removed())
                 .map(RemovedSpan::reason)
                 .containsOnly(reason);
@@ -218,7 +224,7 @@ class NetworkTest {
 
     @Test
     void otherLanguagesCanBeKeptWholeAlsoInAStoredModel() {
-        Model model = constant(5, Output.PROMO, Network.Offsets.NONE).anySubject();
+        Model model = withoutSafeguards(constant(5, Output.PROMO, Network.Offsets.NONE)).anySubject();
         Model stored = ModelFile.parse(ModelFile.bytes(model.keepOtherLanguages()));
         assertThat(model.cleansOtherLanguages()).isTrue();
         assertThat(stored.cleansOtherLanguages()).isFalse();

@@ -14,7 +14,7 @@ final class NoticeWording {
 
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?…:])\\s+|[。！？]");
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{M}\\p{N}']+");
-    private static final String TABLE = Resources.text(NoticeWording.class, "notices.txt");
+    private static final String TABLE = Resources.text(NoticeWording.class, "stock-phrases.txt");
     private static final Pattern STATUS = Pattern.compile("(?:(?:" + group("status") + ")(?: |$)){1,4}");
     private static final Pattern ERROR = phrases("error");
     private static final Pattern PROMPT = phrases("prompt");

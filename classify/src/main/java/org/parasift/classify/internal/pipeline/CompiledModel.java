@@ -29,7 +29,6 @@ import org.parasift.classify.internal.unit.Pass;
  * @param policy the thresholds
  * @param topicPolicy the thresholds by which the topic filter selects an article's story and removes an off-topic one
  * @param omittedRules the hand-set rules that are switched off
- * @param hasSafeguards whether the rules for short items and captions apply to a network
  * @param templates the site templates
  * @param segmenter joins and divides lines; if empty, lines are joined by rules and never divided
  */
@@ -42,7 +41,6 @@ public record CompiledModel(
         DecisionPolicy policy,
         DecisionPolicy topicPolicy,
         Set<FixedRule> omittedRules,
-        boolean hasSafeguards,
         TemplateIndex templates,
         Optional<Segmenter> segmenter) {
     /** Returns whether a hand-set rule applies. */

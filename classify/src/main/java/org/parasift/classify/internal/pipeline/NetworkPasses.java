@@ -24,17 +24,18 @@ import org.parasift.features.internal.network.TextEncoder;
 public final class NetworkPasses implements PassFactory {
     @Override
     public Passes passes(CompiledModel model, TextModelScorer scorer) {
-        boolean cleansOtherLanguages = ((NetworkScorer) model.text().scorer()).cleansOtherLanguages()
+        NetworkScorer network = (NetworkScorer) model.text().scorer();
+        boolean cleansOtherLanguages = network.cleansOtherLanguages()
                 || model.languageNeutral().isPresent();
         DecisionPass decision = new DecisionPass(model.policy(), model.topicPolicy(), false);
         List<Pass> rescoring = new ArrayList<>();
-        if (model.hasSafeguards()) {
+        if (network.hasSafeguards()) {
             rescoring.add(new CaptionPass(scorer));
         }
         if (model.uses(FixedRule.FOREIGN_PARAGRAPH)) {
             rescoring.add(new ForeignParagraphPass(scorer, model.language().orElseThrow(), false));
         }
-        rescoring.add(new ErrorPagePass(scorer, model.hasSafeguards()));
+        rescoring.add(new ErrorPagePass(scorer, network.hasSafeguards()));
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
             rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE));
         }
@@ -44,7 +45,7 @@ public final class NetworkPasses implements PassFactory {
                 new NetworkPass(scorer, cleansOtherLanguages),
                 model.topicPass(scorer, true),
                 rescoring,
-                model.hasSafeguards() ? inOrder(decision, new ShortItemPass(scorer)) : decision,
+                network.hasSafeguards() ? inOrder(decision, new ShortItemPass(scorer)) : decision,
                 model.templatePass(scorer),
                 new LineResultPass(scorer, decision));
     }
@@ -62,6 +63,7 @@ public final class NetworkPasses implements PassFactory {
     }
 
     private static UnitReader reader(CompiledModel model) {
-        return new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), true);
+        boolean decodesEntities = ((NetworkScorer) model.text().scorer()).decodesEntities();
+        return new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), true, decodesEntities);
     }
 }

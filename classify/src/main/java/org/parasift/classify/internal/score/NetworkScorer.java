@@ -8,8 +8,22 @@ import org.parasift.features.FeatureExtractor;
  * Scores the units of a text with a network. The model's recipe serves only fine-tuning.
  *
  * @param cleansOtherLanguages false if text that is not English is to be kept whole
+ * @param generation identifies the encoder and the passes, which the structure of the network does not show
  */
-public record NetworkScorer(Network network, boolean cleansOtherLanguages) implements Scorer {
+public record NetworkScorer(Network network, boolean cleansOtherLanguages, int generation) implements Scorer {
+    /** The generation of a newly trained network. */
+    public static final int LATEST_GENERATION = 2;
+
+    /** Returns whether HTML entities are scored as their characters. */
+    public boolean decodesEntities() {
+        return generation >= 2;
+    }
+
+    /** Returns whether the rules for short items and captions apply. */
+    public boolean hasSafeguards() {
+        return generation >= 2;
+    }
+
     @Override
     public int outputs() {
         return 1;
