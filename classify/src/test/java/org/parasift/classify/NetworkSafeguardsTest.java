@@ -33,6 +33,13 @@ class NetworkSafeguardsTest {
     @ValueSource(
             strings = {
                 HEADLINE,
+                "Follow our lead on sanctions, EU tells China",
+                "Iran has blocked VPN access, our correspondent reports.",
+                "We have lost access to our servers in Kharkiv.",
+                "Access denied: Gaza",
+                "Access denied - how Iran cut off the internet",
+                "Sorry: PM quits",
+                "Toll: 512",
                 "Premier resigns",
                 "How spies read your browser history",
                 "Hackers took down the servers of three ministries.",
@@ -61,6 +68,12 @@ class NetworkSafeguardsTest {
             strings = {
                 "404 Not Found",
                 "Page not found - Daily Post",
+                "Page not found - The Washington Herald Tribune",
+                "Daily Post | Page not found",
+                "The page could not be found.",
+                "Request unsuccessful. Incapsula incident ID: 123000-456",
+                "Access Denied\nYour request was blocked according to our security policy.",
+                "There has been a critical error on this website.\nLearn more about troubleshooting WordPress.",
                 "Just a moment...",
                 "Error 503: service unavailable",
                 "Clearing your cache often helps.",
@@ -90,6 +103,47 @@ class NetworkSafeguardsTest {
                 .isEqualTo(HEADLINE);
         assertThat(cleaner(ALL_ERRORS).clean(prompt + "\n\n" + HEADLINE).text().strip())
                 .isEqualTo(HEADLINE);
+    }
+
+    @Test
+    void aStatusLineDecidesOnlyIfTheNetworkAgrees() {
+        String text = "The host took a long time\nERR_TIMED_OUT\nRun network diagnostics";
+        assertThat(cleaner(ALL_ERRORS).clean(text).outcome()).isEqualTo(Outcome.ERROR_PAGE);
+        Model allPrompts = NetworkTest.constant(9, Output.PROMO, Network.Offsets.NONE);
+        assertThat(cleaner(allPrompts).clean(text).text()).contains("The host");
+    }
+
+    @Test
+    void aCaptionBesideTheStoryIsRescued() {
+        assertThat(rescues(ALL_STORY, "# Border reopens\n\n" + figure("Gabriel Boric in La Paz") + AFTER)).isTrue();
+        assertThat(rescues(ALL_STORY, BEFORE + figure("Support our troops banners hang at the crossing") + AFTER)).isTrue();
+        assertThat(rescues(ALL_STORY, BEFORE + figure(CAPTION))).isTrue();
+    }
+
+    @Test
+    void cardsSlogansAndAdvertsAreNotRescued() {
+        assertThat(rescues(ALL_STORY, BEFORE + figure(HEADLINE) + "\n\n" + figure(CAPTION))).isFalse();
+        assertThat(rescues(BUILT_IN, figure("Daily Post - independent journalism since 1901") + "\n\nHome\n\nWorld\n\nSport" + AFTER)).isFalse();
+        assertThat(rescues(BUILT_IN, BEFORE + figure("Become a member today and get 50% off your first year") + AFTER)).isFalse();
+    }
+
+    @Test
+    void aDescriptionThatAddsASentenceStays() {
+        String text = BEFORE + "![" + CAPTION + " Twelve people died.](a.jpg)\n\n" + CAPTION + AFTER;
+        for (Model model : List.of(ALL_STORY, BUILT_IN)) {
+            assertThat(cleaner(model).clean(text).text()).contains("Twelve people died.");
+        }
+    }
+
+    private static String figure(String caption) {
+        return "![" + caption + "](a.jpg)\n\n" + caption;
+    }
+
+    private static boolean rescues(Model model, String text) {
+        Article article = cleaner(model).clean(text).original();
+        return ParagraphClassifier.of(model).anyTopic().explain(article).stream()
+                .flatMap(why -> why.reasons().stream())
+                .anyMatch(reason -> reason.feature().equals("markdown:caption"));
     }
 
     @Test
@@ -136,6 +190,7 @@ class NetworkSafeguardsTest {
     @ValueSource(
             strings = {
                 "![@](a.jpg)\n\n@",
+                "![@](a.jpg)\n\nPhoto: Reuters\n\n@",
                 "![@](a.jpg)\n@",
                 "@\n\n![@](a.jpg)",
                 "![@](a.jpg)\n\n*@*",
@@ -172,11 +227,6 @@ class NetworkSafeguardsTest {
                 "![Sign up for our daily newsletter](a.jpg)\n\nSign up for our daily newsletter" + AFTER
             })
     void aTeaserOrPromptIsNoCaption(String teaser) {
-        Article article =
-                cleaner(ALL_STORY).clean(BEFORE + teaser.replace("@", HEADLINE)).original();
-        assertThat(ParagraphClassifier.of(ALL_STORY).anyTopic().explain(article))
-                .flatMap(Explanation::reasons)
-                .map(Reason::feature)
-                .doesNotContain("markdown:caption");
+        assertThat(rescues(ALL_STORY, BEFORE + teaser.replace("@", HEADLINE))).isFalse();
     }
 }

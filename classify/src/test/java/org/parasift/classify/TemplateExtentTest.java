@@ -66,9 +66,21 @@ class TemplateExtentTest {
     @Test
     void aNoticeMayHaveSentencesLikeItsExample() {
         Template notice = prefix("Disclaimer: These views are those of Ann Lee alone.");
-        String line = "Disclaimer: Bo Park wrote this. We did not edit it.";
+        String line = "Disclaimer: These views are those of Bo Park alone.";
         assertThat(covers(notice, line, End.LINE)).isTrue();
         assertThat(covers(notice, line + " " + LEAD, End.LINE)).isFalse();
+    }
+
+    @Test
+    void aStorySentenceStaysWhateverItsEndingAndTheExample() {
+        String longTeaser = "Also read: Five films to see this weekend if you are staying at home with the family.";
+        for (String example : List.of(TEASER, longTeaser)) {
+            for (String ending : List.of(".", "?", ":", ": \"Never!\"")) {
+                String line = "Also read: Ten beaches in Portugal The minister of defence replied" + ending;
+                assertThat(covers(prefix(example), line, End.LINE)).as(line).isFalse();
+            }
+            assertThat(covers(prefix(example), example + " Twelve died.", End.LINE)).isFalse();
+        }
     }
 
     @Test

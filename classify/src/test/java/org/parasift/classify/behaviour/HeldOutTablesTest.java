@@ -20,6 +20,7 @@ class HeldOutTablesTest {
     private static final Pattern IGNORED = Pattern.compile("\\{\\w+\\}|[^\\p{L}\\p{N}]");
     private static final Pattern LANGUAGE_AND_KIND = Pattern.compile("^\\S+ \\S+ ");
     private static final Pattern LANGUAGE = Pattern.compile("^[a-z]{2,3} ");
+    private static final Pattern FIELD_SEPARATOR = Pattern.compile(" \\| ");
     private static final Pattern JSON_LINE_BOUNDARY = Pattern.compile("(?<!\\\\)\"|\\\\n");
 
     @Test
@@ -48,6 +49,16 @@ class HeldOutTablesTest {
         for (Path file : files("train/labels/languages", "written.*\\.txt")) {
             for (String line : Files.readAllLines(file)) {
                 lines.add(LANGUAGE_AND_KIND.matcher(line).replaceFirst(""));
+            }
+        }
+        for (Path file : files("train/src/main/resources", "layouts\\.txt")) {
+            for (String line : Files.readAllLines(file)) {
+                // The tables fill their slots with the same names.
+                if (line.startsWith("countries ") || line.startsWith("days ")) {
+                    continue;
+                }
+                // The first field names the list, and braces mark a pattern.
+                FIELD_SEPARATOR.splitAsStream(line).skip(1).filter(phrase -> !phrase.contains("{")).forEach(lines::add);
             }
         }
         return lines;

@@ -35,6 +35,13 @@ record Caption(int image, int first, int end, boolean linksToPage) {
     /** A longer text is not a description. */
     private static final int MAX_LENGTH = 1000;
 
+    /** A line of up to this length, such as a credit, may separate an image from its caption. */
+    private static final int LONGEST_CREDIT = 60;
+
+    /** The start of a word that is neither a name nor usual in a credit. */
+    private static final Pattern ORDINARY_WORD = Pattern.compile(
+            "(?<!\\S)(?!(?:photo|image|credit|file|courtesy|handout|by|via|for|of|the|and)\\b)[\\p{Ll}\\p{Lo}]");
+
     /** Finds the captions of an article, given its source text. */
     static List<Caption> findAll(UnitLayout units, String source) {
         List<Caption> captions = new ArrayList<>();
@@ -50,17 +57,23 @@ record Caption(int image, int first, int end, boolean linksToPage) {
                     && ranges.get(last + 1).unit() == range.unit()) {
                 last++;
             }
-            SourceRange above = ranges.get(Math.max(0, i - 1));
-            SourceRange below = ranges.get(Math.min(ranges.size() - 1, last + 1));
+            int firstRange = i;
+            int lastRange = last;
             of(
                             units,
                             range.unit(),
                             source.substring(range.start(), ranges.get(last).end()))
-                    .filter(caption -> !caption.isLinked(units, source, caption.first > caption.image ? below : above))
+                    .filter(caption -> !caption.isLinked(units, source, caption.line(ranges, firstRange, lastRange)))
                     .ifPresent(captions::add);
             i = last;
         }
         return captions;
+    }
+
+    /** Returns the paragraph's line that is nearest to the image, given the image's ranges. */
+    private SourceRange line(List<SourceRange> ranges, int firstRange, int lastRange) {
+        return ranges.get(
+                first > image ? Math.min(ranges.size() - 1, lastRange + first - image) : Math.max(0, firstRange - 1));
     }
 
     private static Optional<Caption> of(UnitLayout units, int image, String markdown) {
@@ -70,11 +83,14 @@ record Caption(int image, int first, int end, boolean linksToPage) {
         }
         boolean linksToPage =
                 start.group(1) != null && !PICTURE_FILE.matcher(markdown).find(markdown.lastIndexOf(']') + 1);
-        return beside(units, image, 1, linksToPage).or(() -> beside(units, image, -1, linksToPage));
+        return beside(units, image, 1, linksToPage).or(() -> beside(units, image, -1, linksToPage))
+                .or(() -> beside(units, image, 2, linksToPage)
+                        .filter(caption -> units.layout().text(image + 1).length() <= LONGEST_CREDIT));
     }
 
-    private static Optional<Caption> beside(UnitLayout units, int image, int step, boolean linksToPage) {
-        int near = image + step;
+    private static Optional<Caption> beside(UnitLayout units, int image, int distance, boolean linksToPage) {
+        int near = image + distance;
+        int step = Integer.signum(distance);
         if (near < 0 || near >= units.layout().article().paragraphs().size() || isOnlyLinks(units, near)) {
             return Optional.empty();
         }
@@ -96,15 +112,37 @@ record Caption(int image, int first, int end, boolean linksToPage) {
     /** Either text may have a credit that the other lacks, and the description may be cut short. */
     private boolean repeatsDescription(UnitLayout units) {
         String description = letters(units, image);
+        String text = paragraphLetters(units);
+        if (description.length() > text.length()) {
+            return (text.length() >= DISTINCTIVE || 3 * text.length() >= 2 * description.length())
+                    && description.contains(text);
+        }
+        return (description.length() >= DISTINCTIVE || 3 * description.length() > text.length())
+                && text.contains(description);
+    }
+
+    /** Returns whether the description adds more than a credit to the paragraph. */
+    boolean descriptionSaysMore(UnitLayout units) {
+        String text = paragraphLetters(units);
+        int start = letters(units, image).indexOf(text);
+        String description = units.layout().text(image);
+        return start >= 0
+                && ORDINARY_WORD.matcher(description).results()
+                        .mapToInt(word -> letters(description.substring(0, word.start())).length())
+                        .anyMatch(position -> position < start || position >= start + text.length());
+    }
+
+    /** Returns whether the paragraph could be the name beside a portrait or a logo. */
+    boolean isName(UnitLayout units) {
+        return !ORDINARY_WORD.matcher(units.layout().text(first)).find();
+    }
+
+    private String paragraphLetters(UnitLayout units) {
         StringBuilder text = new StringBuilder();
         for (int unit = first; unit < end; unit++) {
             text.append(letters(units, unit));
         }
-        if (description.length() > text.length()) {
-            return 3 * text.length() >= 2 * description.length() && description.contains(text);
-        }
-        return (description.length() >= DISTINCTIVE || 3 * description.length() > text.length())
-                && text.indexOf(description) >= 0;
+        return text.toString();
     }
 
     /** Tests whether a link has most of the description, like a teaser's headline beside its date. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.layout.UnitLayout;
+import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
@@ -28,6 +29,9 @@ public final class CaptionPass implements Pass {
     private static final int MIN_CAPTION = 25;
 
     private static final int MIN_PROSE = 60;
+
+    /** Within the story, a byline or credit may lie between a figure and the prose, which is at most this many units away. */
+    private static final int NEAR = 3;
 
     private final TextModelScorer scorer;
     private final UnitScores imageScores;
@@ -60,17 +64,40 @@ public final class CaptionPass implements Pass {
         BitSet story = story(table, units);
         BitSet figures = new BitSet();
         for (Caption caption : captions) {
-            figures.set(caption.image());
-            figures.set(caption.first(), caption.end());
+            figures.set(Math.min(caption.image(), caption.first()), Math.max(caption.image() + 1, caption.end()));
         }
+        story.andNot(figures);
+        // Several figures after the story are probably teaser cards.
+        boolean endsWithCards = captions.stream()
+                        .filter(caption -> caption.image() >= story.length()
+                                && caption.image() < figures.nextClearBit(story.length()))
+                        .map(Caption::first)
+                        .distinct()
+                        .count()
+                > 1;
         Set<String> seen = new HashSet<>();
         for (Caption caption : captions) {
-            if (isInStory(caption, table, units, story, figures)
-                    && seen.add(units.layout().text(caption.first()))) {
+            Unit image = table.get(caption.image());
+            boolean isCard = endsWithCards && caption.image() >= story.length();
+            boolean isCopy = seen.contains(units.layout().text(caption.first()));
+            boolean belongs = !isCard && !isCopy && isInStory(caption, table, units, story, figures) && !isPromo(caption, table);
+            if (belongs) {
+                seen.add(units.layout().text(caption.first()));
                 keep(caption, table, units);
             }
-            table.get(caption.image()).prediction.set(imageScores, table.filteredTopic());
+            if (!caption.descriptionSaysMore(units)) {
+                image.prediction.set(imageScores, table.filteredTopic());
+            } else if (belongs) {
+                keep(image, table, units);
+            }
         }
+    }
+
+    /** The network must be sure of both copies, since it names a kind for doubtful captions too. */
+    private boolean isPromo(Caption caption, UnitTable table) {
+        List<Unit> copies = List.of(table.get(caption.image()), table.get(caption.first()));
+        return copies.stream().allMatch(unit -> unit.scores.logOdds() > LOG_ODDS)
+                && copies.stream().anyMatch(unit -> scorer.kind(unit.index).orElse(null) == Output.PROMO);
     }
 
     /** Returns the prose and the headline that the model considers story. */
@@ -89,23 +116,28 @@ public final class CaptionPass implements Pass {
         int before = figures.previousClearBit(caption.image());
         int after = figures.nextClearBit(caption.image());
         boolean followsStory = before >= 0 && story.get(before);
-        if (caption.linksToPage()
-                || units.layout().isSubheading(caption.first())
-                || length(table.get(caption.first())) < MIN_CAPTION) {
+        boolean isShort = length(table.get(caption.first())) < MIN_CAPTION;
+        if (caption.linksToPage() || units.layout().isSubheading(caption.first()) || (isShort && caption.isName(units))) {
             return followsStory && units.layout().markdownForm(before) == null && story.get(after);
         }
-        return followsStory || after < story.length() || !isSpam(table.get(caption.image()));
+        boolean isSurrounded = !story.get(Math.max(0, before + 1 - NEAR), before + 1).isEmpty()
+                && !story.get(after, after + NEAR).isEmpty();
+        return followsStory || isSurrounded || (!isShort && story.get(after)) || !isSpam(table.get(caption.image()));
     }
 
     private void keep(Caption caption, UnitTable table, UnitLayout units) {
         for (int i = caption.first(); i < caption.end(); i++) {
-            Unit unit = table.get(i);
-            if (caption.describes(units, i)
-                    && unit.scores.logOdds() > -LOG_ODDS
-                    && (!isSpam(unit) || NetworkGuess.decides(unit, scorer))
-                    && !NoticeWording.isNotice(units.layout().text(i))) {
-                unit.prediction.set(captionScores, table.filteredTopic());
+            if (caption.describes(units, i)) {
+                keep(table.get(i), table, units);
             }
+        }
+    }
+
+    private void keep(Unit unit, UnitTable table, UnitLayout units) {
+        if (unit.scores.logOdds() > -LOG_ODDS
+                && (!isSpam(unit) || NetworkGuess.decides(unit, scorer))
+                && !NoticeWording.isNotice(units.layout().text(unit.index))) {
+            unit.prediction.set(captionScores, table.filteredTopic());
         }
     }
 

@@ -16,7 +16,7 @@ public record ErrorPagePass(TextModelScorer textScorer, boolean guardsShortItems
     public void run(UnitTable table) {
         if (table.isOtherLanguage()
                 || !textScorer.isErrorPage()
-                || (guardsShortItems && ShortItemPass.mayBeNews(table, textScorer.text()))) {
+                || (guardsShortItems && ShortItemPass.mayBeNews(table, textScorer))) {
             return;
         }
         for (int i = 0; i < table.size(); i++) {

@@ -28,7 +28,7 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
 
     @Override
     public void run(UnitTable table) {
-        if (!isShort(table, scorer.text()) || !isEmptied(table) || !mayBeNews(table, scorer.text())) {
+        if (!isShort(table, scorer.text()) || !isEmptied(table) || !mayBeNews(table, scorer)) {
             return;
         }
         boolean offTopic = table.filteredTopic().status() == Topic.Status.OFF_TOPIC;
@@ -47,14 +47,19 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
     }
 
     /** Returns whether a text is a short item without the wording of an error page. */
-    static boolean mayBeNews(UnitTable table, PreparedText text) {
+    static boolean mayBeNews(UnitTable table, TextModelScorer scorer) {
+        PreparedText text = scorer.text();
         if (!isShort(table, text)) {
             return false;
         }
         List<String> units = IntStream.range(0, text.page().paragraphs())
                 .mapToObj(unit -> text(text, unit))
                 .toList();
-        return !NoticeWording.isErrorPage(units);
+        return !NoticeWording.isErrorPage(units) && !(NoticeWording.hasStatusLine(units) && isErrorPageToNetwork(table, scorer));
+    }
+
+    private static boolean isErrorPageToNetwork(UnitTable table, TextModelScorer scorer) {
+        return !table.isOtherLanguage() && scorer.isErrorPage();
     }
 
     private static boolean isShort(UnitTable table, PreparedText text) {

@@ -1,5 +1,7 @@
 package org.parasift.classify.internal.template;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
@@ -29,6 +31,9 @@ public final class TemplateExtent {
     /** A longer segment may hold a sentence even without punctuation, as in Thai or in a truncated article. */
     private static final int LONGEST_TEASER = 120;
 
+    /** A longer line has room for a teaser and a sentence, however long the example is. */
+    private static final int SHORT_LINE = 60;
+
     private final TemplateKeys example = new TemplateKeys();
 
     /** Returns false if story text may follow the boilerplate in the open text. */
@@ -48,14 +53,28 @@ public final class TemplateExtent {
         boolean isLonger =
                 text.end() - text.start() > SIMILAR_LENGTH * template.line().length();
         boolean isTooLong = isLonger && text.end() - text.start() > LONGEST_TEASER;
+        boolean hasRoom = isLonger || text.end() - text.start() > SHORT_LINE;
         return switch (end) {
-            // A notice such as "Disclaimer: …" has sentences of its own.
             case LINE ->
-                (!isLonger && hasStatement(example, example.prefixEnd()))
-                        || !(isTooLong ? mayEndWithSentence(text) : hasStatement(text, secondSentence(text) + 1));
+                (!isLonger && isVariantOfExample(text))
+                        || !(hasRoom ? mayEndWithSentence(text) : hasStatement(text, secondSentence(text) + 1));
             case SEGMENT -> !isTooLong && !mayEndWithSentence(text);
             case DOUBTFUL -> false;
         };
+    }
+
+    /** A notice such as "Disclaimer: …" has sentences of its own. Its variants share most words, including the last. */
+    private boolean isVariantOfExample(TemplateKeys text) {
+        List<Long> known = wordsAfterPrefix(example);
+        List<Long> words = wordsAfterPrefix(text);
+        return 2 * words.stream().filter(known::contains).count() > words.size()
+                && words.get(words.size() - 1).equals(known.get(known.size() - 1));
+    }
+
+    private static List<Long> wordsAfterPrefix(TemplateKeys text) {
+        return IntStream.range(text.prefixEnd(), text.tokens().size())
+                .mapToObj(text.tokens()::hash)
+                .toList();
     }
 
     private static boolean mayEndWithSentence(TemplateKeys text) {
