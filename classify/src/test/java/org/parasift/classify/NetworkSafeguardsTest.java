@@ -115,16 +115,24 @@ class NetworkSafeguardsTest {
 
     @Test
     void aCaptionBesideTheStoryIsRescued() {
-        assertThat(rescues(ALL_STORY, "# Border reopens\n\n" + figure("Gabriel Boric in La Paz") + AFTER)).isTrue();
-        assertThat(rescues(ALL_STORY, BEFORE + figure("Support our troops banners hang at the crossing") + AFTER)).isTrue();
+        assertThat(rescues(ALL_STORY, "# Border reopens\n\n" + figure("Gabriel Boric in La Paz") + AFTER))
+                .isTrue();
+        assertThat(rescues(ALL_STORY, BEFORE + figure("Support our troops banners hang at the crossing") + AFTER))
+                .isTrue();
         assertThat(rescues(ALL_STORY, BEFORE + figure(CAPTION))).isTrue();
     }
 
     @Test
     void cardsSlogansAndAdvertsAreNotRescued() {
-        assertThat(rescues(ALL_STORY, BEFORE + figure(HEADLINE) + "\n\n" + figure(CAPTION))).isFalse();
-        assertThat(rescues(BUILT_IN, figure("Daily Post - independent journalism since 1901") + "\n\nHome\n\nWorld\n\nSport" + AFTER)).isFalse();
-        assertThat(rescues(BUILT_IN, BEFORE + figure("Become a member today and get 50% off your first year") + AFTER)).isFalse();
+        assertThat(rescues(ALL_STORY, BEFORE + figure(HEADLINE) + "\n\n" + figure(CAPTION)))
+                .isFalse();
+        assertThat(rescues(
+                        BUILT_IN,
+                        figure("Daily Post - independent journalism since 1901") + "\n\nHome\n\nWorld\n\nSport"
+                                + AFTER))
+                .isFalse();
+        assertThat(rescues(BUILT_IN, BEFORE + figure("Become a member today and get 50% off your first year") + AFTER))
+                .isFalse();
     }
 
     @Test
@@ -173,7 +181,7 @@ class NetworkSafeguardsTest {
     }
 
     @Test
-    void onlyAModelWithTheEntryHasTheRulesAndItsCopiesKeepIt() {
+    void onlyTheSecondGenerationHasTheRulesAndItsCopiesKeepIt() {
         Model copy = ALL_ERRORS
                 .withManifest(Map.of())
                 .withBuiltInMarkup()
@@ -183,8 +191,11 @@ class NetworkSafeguardsTest {
                         .clean(HEADLINE)
                         .text())
                 .contains(HEADLINE);
-        assertThat(cleaner(NetworkTest.withoutSafeguards(ALL_ERRORS)).clean(HEADLINE).outcome()).isEqualTo(Outcome.ERROR_PAGE);
-        }
+        assertThat(cleaner(NetworkTest.withoutSafeguards(ALL_ERRORS))
+                        .clean(HEADLINE)
+                        .outcome())
+                .isEqualTo(Outcome.ERROR_PAGE);
+    }
 
     @ParameterizedTest
     @ValueSource(

@@ -18,8 +18,8 @@ import org.parasift.classify.internal.network.Dense;
 import org.parasift.classify.internal.network.Layers;
 import org.parasift.classify.internal.network.Network;
 import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.network.Window;
+import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Idf;
 import org.parasift.features.KeyTable;
@@ -186,7 +186,8 @@ class NetworkTest {
     @CsvSource({"TEASER, link to other stories", "BYLINE, byline or author note", "ERROR_PAGE, error or bot-check page"
     })
     void theReasonIsThePredictedKind(Output kind, String reason) {
-        ParagraphClassifier classifier = ParagraphClassifier.of(withoutSafeguards(constant(5, kind, Network.Offsets.NONE)));
+        ParagraphClassifier classifier =
+                ParagraphClassifier.of(withoutSafeguards(constant(5, kind, Network.Offsets.NONE)));
         assertThat(ArticleCleaner.of(classifier).clean(ARTICLE).removed())
                 .map(RemovedSpan::reason)
                 .containsOnly(reason);
@@ -224,7 +225,8 @@ class NetworkTest {
 
     @Test
     void otherLanguagesCanBeKeptWholeAlsoInAStoredModel() {
-        Model model = withoutSafeguards(constant(5, Output.PROMO, Network.Offsets.NONE)).anySubject();
+        Model model = withoutSafeguards(constant(5, Output.PROMO, Network.Offsets.NONE))
+                .anySubject();
         Model stored = ModelFile.parse(ModelFile.bytes(model.keepOtherLanguages()));
         assertThat(model.cleansOtherLanguages()).isTrue();
         assertThat(stored.cleansOtherLanguages()).isFalse();

@@ -79,7 +79,8 @@ class TemplateExtentTest {
                 String line = "Also read: Ten beaches in Portugal The minister of defence replied" + ending;
                 assertThat(covers(prefix(example), line, End.LINE)).as(line).isFalse();
             }
-            assertThat(covers(prefix(example), example + " Twelve died.", End.LINE)).isFalse();
+            assertThat(covers(prefix(example), example + " Twelve died.", End.LINE))
+                    .isFalse();
         }
     }
 

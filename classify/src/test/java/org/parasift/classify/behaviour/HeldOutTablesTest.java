@@ -58,7 +58,11 @@ class HeldOutTablesTest {
                     continue;
                 }
                 // The first field names the list, and braces mark a pattern.
-                FIELD_SEPARATOR.splitAsStream(line).skip(1).filter(phrase -> !phrase.contains("{")).forEach(lines::add);
+                FIELD_SEPARATOR
+                        .splitAsStream(line)
+                        .skip(1)
+                        .filter(phrase -> !phrase.contains("{"))
+                        .forEach(lines::add);
             }
         }
         return lines;

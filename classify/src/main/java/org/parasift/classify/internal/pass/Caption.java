@@ -83,7 +83,8 @@ record Caption(int image, int first, int end, boolean linksToPage) {
         }
         boolean linksToPage =
                 start.group(1) != null && !PICTURE_FILE.matcher(markdown).find(markdown.lastIndexOf(']') + 1);
-        return beside(units, image, 1, linksToPage).or(() -> beside(units, image, -1, linksToPage))
+        return beside(units, image, 1, linksToPage)
+                .or(() -> beside(units, image, -1, linksToPage))
                 .or(() -> beside(units, image, 2, linksToPage)
                         .filter(caption -> units.layout().text(image + 1).length() <= LONGEST_CREDIT));
     }
@@ -127,8 +128,11 @@ record Caption(int image, int first, int end, boolean linksToPage) {
         int start = letters(units, image).indexOf(text);
         String description = units.layout().text(image);
         return start >= 0
-                && ORDINARY_WORD.matcher(description).results()
-                        .mapToInt(word -> letters(description.substring(0, word.start())).length())
+                && ORDINARY_WORD
+                        .matcher(description)
+                        .results()
+                        .mapToInt(word ->
+                                letters(description.substring(0, word.start())).length())
                         .anyMatch(position -> position < start || position >= start + text.length());
     }
 

@@ -80,7 +80,8 @@ public final class CaptionPass implements Pass {
             Unit image = table.get(caption.image());
             boolean isCard = endsWithCards && caption.image() >= story.length();
             boolean isCopy = seen.contains(units.layout().text(caption.first()));
-            boolean belongs = !isCard && !isCopy && isInStory(caption, table, units, story, figures) && !isPromo(caption, table);
+            boolean belongs =
+                    !isCard && !isCopy && isInStory(caption, table, units, story, figures) && !isPromo(caption, table);
             if (belongs) {
                 seen.add(units.layout().text(caption.first()));
                 keep(caption, table, units);
@@ -117,11 +118,14 @@ public final class CaptionPass implements Pass {
         int after = figures.nextClearBit(caption.image());
         boolean followsStory = before >= 0 && story.get(before);
         boolean isShort = length(table.get(caption.first())) < MIN_CAPTION;
-        if (caption.linksToPage() || units.layout().isSubheading(caption.first()) || (isShort && caption.isName(units))) {
+        if (caption.linksToPage()
+                || units.layout().isSubheading(caption.first())
+                || (isShort && caption.isName(units))) {
             return followsStory && units.layout().markdownForm(before) == null && story.get(after);
         }
-        boolean isSurrounded = !story.get(Math.max(0, before + 1 - NEAR), before + 1).isEmpty()
-                && !story.get(after, after + NEAR).isEmpty();
+        boolean isSurrounded =
+                !story.get(Math.max(0, before + 1 - NEAR), before + 1).isEmpty()
+                        && !story.get(after, after + NEAR).isEmpty();
         return followsStory || isSurrounded || (!isShort && story.get(after)) || !isSpam(table.get(caption.image()));
     }
 

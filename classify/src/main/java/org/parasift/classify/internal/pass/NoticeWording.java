@@ -72,7 +72,8 @@ final class NoticeWording {
     private static boolean isStatusLine(String line) {
         String words = words(TITLE_SEPARATOR
                 .splitAsStream(line.strip())
-                .filter(part -> isStatus(words(part)) || !SITE_NAME.matcher(part).matches())
+                .filter(part ->
+                        isStatus(words(part)) || !SITE_NAME.matcher(part).matches())
                 .collect(Collectors.joining(" ")));
         return (words.contains(" ") && isStatus(words))
                 || BROWSER_CODE.matcher(line.strip()).matches();

@@ -55,7 +55,8 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
         List<String> units = IntStream.range(0, text.page().paragraphs())
                 .mapToObj(unit -> text(text, unit))
                 .toList();
-        return !NoticeWording.isErrorPage(units) && !(NoticeWording.hasStatusLine(units) && isErrorPageToNetwork(table, scorer));
+        return !NoticeWording.isErrorPage(units)
+                && !(NoticeWording.hasStatusLine(units) && isErrorPageToNetwork(table, scorer));
     }
 
     private static boolean isErrorPageToNetwork(UnitTable table, TextModelScorer scorer) {

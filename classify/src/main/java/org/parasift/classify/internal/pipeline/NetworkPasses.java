@@ -25,8 +25,8 @@ public final class NetworkPasses implements PassFactory {
     @Override
     public Passes passes(CompiledModel model, TextModelScorer scorer) {
         NetworkScorer network = (NetworkScorer) model.text().scorer();
-        boolean cleansOtherLanguages = network.cleansOtherLanguages()
-                || model.languageNeutral().isPresent();
+        boolean cleansOtherLanguages =
+                network.cleansOtherLanguages() || model.languageNeutral().isPresent();
         DecisionPass decision = new DecisionPass(model.policy(), model.topicPolicy(), false);
         List<Pass> rescoring = new ArrayList<>();
         if (network.hasSafeguards()) {
