@@ -221,13 +221,16 @@ public final class ExplainCommand extends BaseCommand {
         CleanedArticle cleaned = wholeLines.applyTo(ArticleCleaner.of(own)).clean(article);
         Map<Integer, String> segments = explainSegments(document, own, cleaned);
         IntFunction<List<String>> around = context.of(article);
+        boolean isFiltered =
+                topic.isPresent() && verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT);
         for (Explanation why : paragraph == null ? own.explain(article) : List.of(own.explain(article, paragraph))) {
             int index = why.verdict().paragraph().index();
             DecisionPolicy policy = classifier.model().policy();
             text.append(document.id() + ", paragraph " + index + ": " + article.text(index) + "\n");
             String actual = describe(verdicts.get(index), policy);
             String withoutTopic = describe(why.verdict(), policy);
-            text.append(actual + (actual.equals(withoutTopic) ? "" : "without the topic filter: " + withoutTopic));
+            text.append(actual
+                    + (actual.equals(withoutTopic) && !isFiltered ? "" : "without the topic filter: " + withoutTopic));
             if (why.verdict().basis() == Basis.TEMPLATE) {
                 text.append(describe(cleaned.template(index).orElseThrow()));
             } else {
