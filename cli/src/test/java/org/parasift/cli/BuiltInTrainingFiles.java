@@ -12,6 +12,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.train.news.internal.generators.Generators;
 
 /** Writes a tiny synthetic version of every file that {@code train --shipped} reads. None is compressed. */
 final class BuiltInTrainingFiles {
@@ -46,25 +47,10 @@ final class BuiltInTrainingFiles {
             network.vector-size = 32
             network.state-size = 16
             network.batch-size = 50
-            network.edits.english-count = 40
-            network.edits.unknown-language-count = 5
-            network.edits.attachment-count = 5
-            network.edits.mixed-line-count = 5
-            network.edits.prompt-count = 5
-            network.edits.quotation-count = 5
-            network.last-epoch.english-count = 5
-            network.last-epoch.other-languages-count = 5
-            network.last-epoch.quotation-count = 5
-            network.edits.error-page-count = 5
-            network.edits.paywall-count = 2
-            network.synthetic.splice-count = 10
-            network.synthetic.layout-count = 10
-            network.synthetic.page-count = 2
-            network.synthetic.damage-count = 10
-            network.synthetic.written-count = 2
-            network.synthetic.list-count = 2
-            network.synthetic.sentence-count = 2
-            """;
+            """
+            + Generators.names().stream()
+                    .map(name -> "network.generators." + name + ".count = 5\n")
+                    .collect(Collectors.joining());
 
     private static final List<String> TOPICS = List.of("sport", "treaty", "tariff", "border");
     private static final String LABEL_HEADER = "article,paragraph,label,kind,sure\n";
@@ -120,6 +106,7 @@ final class BuiltInTrainingFiles {
         for (String name : List.of("more-pool", "multi-pool", "text-multi", "text-news")) {
             write(folder.resolve("languages/drawn/" + name + ".csv"), LABEL_HEADER);
         }
+        write(folder.resolve("harvested/notices.csv"), LABEL_HEADER);
         write(folder.resolve("languages/test-sites.txt"), "");
         write(folder.resolve("languages/written.txt"), "de promo Jetzt abonnieren\nde heading Hintergrund\n");
         write(folder.resolve("subjects.csv"), "article,subject\n");

@@ -2,36 +2,37 @@ package org.parasift.train.news;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.builtin.LanguageText;
 import org.parasift.train.news.internal.builtin.OtherLanguageData;
 import org.parasift.train.news.internal.builtin.SelectedArticles;
-import org.parasift.train.news.internal.builtin.SyntheticDamage;
-import org.parasift.train.news.internal.builtin.SyntheticLayouts;
-import org.parasift.train.news.internal.builtin.SyntheticPages;
-import org.parasift.train.news.internal.builtin.SyntheticScrapes;
-import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 import org.parasift.train.news.internal.examples.WrittenTexts;
-import org.parasift.train.news.internal.network.LabelledText;
+import org.parasift.train.news.internal.generators.LabelledText;
+import org.parasift.train.news.internal.generators.Sources;
+import org.parasift.train.news.internal.generators.Story;
 import org.parasift.train.news.internal.network.NetworkData;
-import org.parasift.train.news.internal.network.NetworkData.Story;
 
 /** Collects the texts that train a network. None is from a site of the test sets. */
 final class NetworkDataReader {
@@ -50,6 +51,9 @@ final class NetworkDataReader {
     private static final String TRANSCRIPT_ORIGIN = "brian14708/wh-briefings";
     private static final int MIN_TRANSCRIPT_LINES = 20;
 
+    /** The label file that names notices in the unlabelled articles. */
+    private static final String HARVESTED = "harvested/notices.csv";
+
     private final Path folder;
     private final NewsData english;
     private final LanguageIdModel identifier;
@@ -59,7 +63,6 @@ final class NetworkDataReader {
     private final List<LabelledText> drawn = new ArrayList<>();
     private final List<LabelledText> selected = new ArrayList<>();
     private final List<LabelledText> webPages = new ArrayList<>();
-    private final List<LabelledText> synthetic = new ArrayList<>();
 
     NetworkDataReader(Path folder, NewsData english, LanguageIdModel identifier, Settings settings) {
         this.folder = folder;
@@ -75,17 +78,13 @@ final class NetworkDataReader {
         testSites.addAll(other.testSites());
         addEnglish();
         addOtherLanguages(labels, other);
-        addEnglishSynthetic();
-        addOtherSynthetic(new SyntheticScrapes(other, settings));
         other.manifest().forEach((key, hash) -> hashes.put(key.substring(OtherLanguageData.HASH.length()), hash));
         return new NetworkData(
                 drawn,
                 selected,
                 webPages,
                 SegmentDataReader.scrapedForNetwork(folder, testSites, hashes),
-                synthetic,
-                stories(),
-                transcripts(),
+                sources(labels, other),
                 hashes);
     }
 
@@ -125,44 +124,46 @@ final class NetworkDataReader {
         return text.rows().get(0).article();
     }
 
-    private void addEnglishSynthetic() {
-        long seed = settings.seed();
-        SplicingPool pool = SplicingPool.of(english, settings);
-        double weight = settings.number("network.synthetic.weight");
-        addEnglish(SyntheticArticles.make(pool, count("splice"), settings, seed), row -> weight / 2);
-        addEnglish(SyntheticLayouts.make(LayoutSources.of(pool, english), count("layout"), seed), row -> weight);
-        addEnglish(
-                SyntheticPages.make(english.withoutWebPages().sourceTexts(), count("page"), seed), row -> weight / 2);
-        addEnglish(
-                SyntheticDamage.make(english.sourceTexts(), count("damage"), settings, seed),
-                row -> 2 * weight * SyntheticDamage.weight(row, settings));
+    private Sources sources(LabelFiles labels, OtherLanguageData other) throws IOException {
+        List<Story> stories = stories();
+        Optional<Path> harvested =
+                labels.topicFolder().map(root -> root.resolve(HARVESTED)).filter(Files::exists);
+        return new Sources(
+                Stream.concat(drawn.stream(), selected.stream()).toList(),
+                webPages,
+                stories,
+                transcripts(),
+                other.otherSentences(),
+                other.written(),
+                harvested.isPresent() ? harvested(harvested.get(), stories) : List.of(),
+                english.sourceTexts(),
+                LayoutSources.of(SplicingPool.of(english, settings), english));
     }
 
-    private void addEnglish(List<Example> rows, ToDoubleFunction<Example> weight) {
-        for (List<Example> article : Example.byArticle(rows).values()) {
-            LabelledText text = LabelledText.of(article, LanguageDetector.ENGLISH, weight);
-            synthetic.add(SyntheticDamage.isErrorPage(article) ? text.withKind(Kinds.ERROR) : text);
+    /** Returns each notice as a text of one line. */
+    private List<LabelledText> harvested(Path file, List<Story> stories) throws IOException {
+        Map<String, Story> byId = new HashMap<>();
+        stories.forEach(story -> byId.putIfAbsent(story.id(), story));
+        LabelTable table = LabelTable.read(file);
+        hashes.put(HARVESTED, table.hash());
+        List<LabelledText> notices = new ArrayList<>();
+        for (LabelTable.Row row : table.rows()) {
+            Story story = byId.get(row.article());
+            if (story == null || row.paragraph() >= story.lines().size()) {
+                String problem = "paragraph " + row.paragraph() + " of article " + row.article();
+                throw new InputException(file.toString(), row.line(), problem, "one that is in the data folder");
+            }
+            SyntheticParagraph notice = SyntheticParagraph.spam(story.lines().get(row.paragraph()), row.kind());
+            notices.add(new LabelledText(story.site(), story.language(), List.of(notice)));
         }
-    }
-
-    private void addOtherSynthetic(SyntheticScrapes scrapes) {
-        double weight = settings.number("network.synthetic.weight");
-        Stream.of(
-                        scrapes.withWrittenLines(count("written")),
-                        scrapes.withLists(count("list")),
-                        scrapes.fromSentences(count("sentence")))
-                .flatMap(List::stream)
-                .forEach(text -> synthetic.add(LabelledText.of(text.rows(), text.language(), row -> weight)));
-    }
-
-    private int count(String kind) {
-        return settings.integer("network.synthetic." + kind + "-count");
+        return notices;
     }
 
     private List<Story> stories() throws IOException {
         List<Story> stories = new ArrayList<>();
         for (RawArticle raw : english.raw()) {
-            stories.add(new Story(raw.site(), LanguageDetector.ENGLISH, raw.title(), lines(raw.article())));
+            stories.add(new Story(
+                    raw.article().id(), raw.site(), LanguageDetector.ENGLISH, raw.title(), lines(raw.article())));
         }
         for (String file : STORY_FILES) {
             JsonLines.read(folder.resolve(file), List.of(), hashes, (record, line) -> {
@@ -193,6 +194,7 @@ final class NetworkDataReader {
         String text = record.path(record.has("text") ? "text" : "body").asText();
         String title = record.path("title").asText("").replaceAll("(?U)\\s+", " ");
         return new Story(
+                record.path("id").asText(),
                 site(record),
                 identifier.identify(text),
                 ParagraphSplitter.trim(title),

@@ -29,7 +29,7 @@ import org.parasift.train.news.RecentArticles;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 import org.parasift.train.news.internal.examples.WrittenTexts;
-import org.parasift.train.news.internal.network.LabelledText;
+import org.parasift.train.news.internal.generators.LabelledText;
 import org.parasift.train.news.internal.network.NetworkTraining;
 
 /**

@@ -31,6 +31,7 @@ public final class Settings {
 
     /** The keys of earlier releases that nothing reads. */
     private static final Pattern RETIRED = Pattern.compile("omitted-rules|pruning\\.text-score-size"
+            + "|network\\.(edits|last-epoch|synthetic|transcripts)\\..+"
             + "|segments\\.other-language-threshold"
             + "|segments\\.(pieces\\..+|(flattened|attached|other-languages)\\.target-recall|min-drop-threshold)");
 
@@ -103,9 +104,8 @@ public final class Settings {
             values.put(property.key(), normalize(name, property));
         }
         if (!unused.isEmpty()) {
-            warnings.accept("warning: " + name
-                    + ": these settings no longer apply, because the built-in model scores text with a network: "
-                    + firstOf(unused));
+            warnings.accept(
+                    "warning: " + name + ": these settings no longer apply to the built-in model: " + firstOf(unused));
         }
         return new Settings(values);
     }

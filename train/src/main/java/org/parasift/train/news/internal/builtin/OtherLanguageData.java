@@ -105,8 +105,8 @@ public final class OtherLanguageData {
         return List.copyOf(wordingSentences);
     }
 
-    /** Returns the sentences that the wording score does not learn from, by language and script. */
-    SortedMap<String, List<String>> otherSentences() {
+    /** Returns the sentences that are not among the {@link #wordingSentences}, by language and script. */
+    public SortedMap<String, List<String>> otherSentences() {
         return otherSentences;
     }
 

@@ -21,7 +21,7 @@ public enum Stage {
     DATA("data"),
     SEGMENTS(DATA, "seed", "folds", "other-languages", "segments"),
     /** Shares the generators of synthetic articles with tree models, and so some keys of their sections. */
-    NETWORK(DATA, "seed", "word-vectors", "first-stage", "second-stage", "other-languages", "calibration", "network"),
+    NETWORK(DATA, "seed", "word-vectors", "second-stage", "other-languages", "calibration", "network"),
 
     // The stages of a tree model, which only the deprecated methods of BuiltInTraining run.
     WORD_VECTORS(DATA, "seed", "word-vectors"),

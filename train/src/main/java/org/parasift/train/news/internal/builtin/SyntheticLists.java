@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Generates lists and tables in any language from the words of a story, such as election results by province. */
-final class SyntheticLists {
+public final class SyntheticLists {
     /** A word, or up to three characters of a script without spaces. */
     private static final Pattern WORD =
             Pattern.compile("[\\u3040-\\u9fff]{2,3}|[\\p{L}\\p{M}&&[^\\u3040-\\u9fff]]{3,}");
@@ -34,7 +34,7 @@ final class SyntheticLists {
     }
 
     /** Returns the lines of a list, usually after an introduction; none if the story has too few words. */
-    static List<String> from(String story, SplittableRandom random) {
+    public static List<String> from(String story, SplittableRandom random) {
         return of(story, random).map(SyntheticLists::list).orElse(List.of());
     }
 

@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
-/** A model-written line in a language other than English: boilerplate, or story text that resembles it. */
+/** A model-written line: boilerplate, or story text that resembles it. */
 public record WrittenLine(String language, Kind kind, String text) {
     public enum Kind {
         BYLINE(true),

@@ -11,7 +11,7 @@
  *   <li>{@code OtherLanguageData} reads the texts in other languages, and {@code SyntheticScrapes} generates more.
  * </ul>
  *
- * <p>{@code ContextTable} and, apart from its folds, {@code WordingTraining} serve only the deprecated
+ * <p>{@code ContextTable}, {@code WordingTraining}, {@code SyntheticPages} and {@code SyntheticScrapes} serve only the
  * trainers of tree models.
  *
  * <p>This package does not use {@code org.parasift.train.news}, whose {@code BuiltInStages} runs the stages.

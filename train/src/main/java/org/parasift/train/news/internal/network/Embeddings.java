@@ -35,9 +35,14 @@ final class Embeddings {
         int start = row * (size + 1);
         values[start + size] += factor * factor * meanSquare;
         float step = rate * factor / (float) Math.sqrt(values[start + size] + INITIAL_SQUARES);
-        for (int i = 0; i < size; i++) {
+        for (int i = 0; i < size - 1; i++) {
             values[start + i] -= step * gradient[at + i];
         }
+    }
+
+    /** Sets the last value of a row, which updates leave at zero for the {@link WordingScore}. */
+    void setLast(int row, float value) {
+        values[row * (size + 1) + size - 1] = value;
     }
 
     QuantizedRows quantized() {

@@ -2,6 +2,8 @@ package org.parasift.train.news.internal.network;
 
 import java.util.List;
 import java.util.SortedMap;
+import org.parasift.train.news.internal.generators.LabelledText;
+import org.parasift.train.news.internal.generators.Sources;
 import org.parasift.train.news.internal.segments.ScrapedPage;
 
 /**
@@ -11,9 +13,7 @@ import org.parasift.train.news.internal.segments.ScrapedPage;
  * @param selected the other labelled articles and pages
  * @param webPages pages whose labels come from the ground truth of a benchmark
  * @param scraped such pages as real scrapers return them
- * @param synthetic generated articles with unusual layouts, defects and boilerplate
- * @param stories unlabelled articles
- * @param transcripts unlabelled speeches and briefings, which are long and have no boilerplate
+ * @param sources the texts that generators draw from
  * @param hashes the SHA-256 hash of each file that only the network needs
  */
 public record NetworkData(
@@ -21,15 +21,5 @@ public record NetworkData(
         List<LabelledText> selected,
         List<LabelledText> webPages,
         List<ScrapedPage> scraped,
-        List<LabelledText> synthetic,
-        List<Story> stories,
-        List<Story> transcripts,
-        SortedMap<String, String> hashes) {
-    /** An unlabelled article. The title may be empty. */
-    public record Story(String site, String language, String title, List<String> lines) {
-        /** Returns whether a line is too long for most headlines and prompts. Chinese and Japanese need fewer characters. */
-        public boolean isProse(String line) {
-            return line.length() >= (language.equals("zh") || language.equals("ja") ? 45 : 110);
-        }
-    }
-}
+        Sources sources,
+        SortedMap<String, String> hashes) {}

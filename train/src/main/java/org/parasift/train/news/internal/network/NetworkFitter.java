@@ -33,6 +33,7 @@ final class NetworkFitter {
     private final Settings settings;
     private final SplittableRandom random;
     private final Layers layers;
+    private final WordingScore wording;
     private final ForwardPass forward;
     private final BackwardPass backward;
     private final NoisyInputs inputs;
@@ -41,7 +42,9 @@ final class NetworkFitter {
     private final float groundTruthWeight;
     private final float[] alone = new float[1];
 
-    private NetworkFitter(Embeddings embeddings, Layers layers, Settings settings, SplittableRandom random) {
+    private NetworkFitter(
+            Embeddings embeddings, Layers layers, WordingScore wording, Settings settings, SplittableRandom random) {
+        this.wording = wording;
         this.settings = settings;
         this.random = random;
         this.layers = layers;
@@ -52,8 +55,8 @@ final class NetworkFitter {
         groundTruthWeight = settings.floatNumber("network.ground-truth.spam-score-weight");
     }
 
-    /** Fits a network. A last epoch at lower learning rates follows the others, with further samples. */
-    static Network fit(List<Sample> samples, List<Sample> further, SubwordVectors vectors, Settings settings) {
+    /** Fits a network, and adds a {@link WordingScore} to it. */
+    static Network fit(List<Sample> samples, SubwordVectors vectors, Settings settings) {
         SplittableRandom random = new SplittableRandom(settings.seed());
         Embeddings embeddings =
                 new Embeddings(settings.integer("network.table-size"), settings.integer("network.embedding-size"));
@@ -62,21 +65,10 @@ final class NetworkFitter {
                 settings.integer("network.state-size"),
                 settings.integer("network.depth"));
         initialize(layers, random);
-        NetworkFitter fitter = new NetworkFitter(embeddings, layers, settings, random);
-        fitter.descend(fitter.schedule(samples, List.of(), settings.integer("network.epochs")), 1);
-        return finish(embeddings, layers, samples, further, vectors, settings);
-    }
-
-    private static Network finish(
-            Embeddings embeddings,
-            Layers layers,
-            List<Sample> samples,
-            List<Sample> further,
-            SubwordVectors vectors,
-            Settings settings) {
-        NetworkFitter fitter =
-                new NetworkFitter(embeddings, layers, settings, new SplittableRandom(settings.seed() + 1));
-        fitter.descend(fitter.schedule(samples, further, 1), settings.floatNumber("network.last-epoch.rate-fraction"));
+        WordingScore wording = WordingScore.fit(samples, settings);
+        NetworkFitter fitter = new NetworkFitter(embeddings, layers, wording, settings, random);
+        fitter.descend(fitter.schedule(samples));
+        wording.addTo(embeddings, layers);
         return new Network(vectors, embeddings.quantized(), layers, Network.Offsets.NONE);
     }
 
@@ -97,12 +89,12 @@ final class NetworkFitter {
         }
     }
 
-    /** Lists the samples of all epochs. Each has the further and the real samples, and a fraction of the others. */
-    private List<Sample> schedule(List<Sample> samples, List<Sample> further, int epochs) {
+    /** Lists the samples of all epochs. Each has the real samples, and a fraction of the others. */
+    private List<Sample> schedule(List<Sample> samples) {
         double fraction = settings.number("network.derived-fraction");
         List<Sample> all = new ArrayList<>();
-        for (int epoch = 0; epoch < epochs; epoch++) {
-            List<Sample> own = new ArrayList<>(further);
+        for (int epoch = 0; epoch < settings.integer("network.epochs"); epoch++) {
+            List<Sample> own = new ArrayList<>();
             for (int i = 0; i < samples.size(); i++) {
                 // The phase differs between samples, and each is drawn at even intervals.
                 double phase = i * 0.6180339887498949;
@@ -117,11 +109,11 @@ final class NetworkFitter {
         return all;
     }
 
-    /** The learning rates rise briefly, to a fraction of their settings, and then fall to zero. */
-    private void descend(List<Sample> schedule, float fraction) {
+    /** The learning rates rise briefly, and then fall to zero. */
+    private void descend(List<Sample> schedule) {
         Adam adam = new Adam(layers, backward.gradients, settings.floatNumber("network.lambda"));
-        float denseRate = fraction * settings.floatNumber("network.learning-rate");
-        float embeddingRate = fraction * settings.floatNumber("network.embedding-rate");
+        float denseRate = settings.floatNumber("network.learning-rate");
+        float embeddingRate = settings.floatNumber("network.embedding-rate");
         int batchSize = settings.integer("network.batch-size");
         double total =
                 schedule.stream().mapToLong(sample -> sample.units().size()).sum();
@@ -156,6 +148,7 @@ final class NetworkFitter {
             bits = i % Long.BYTES == 0 ? random.nextLong() : bits >>> Byte.SIZE;
             state[i] *= (bits & 0xFF) < limit ? 0 : scale;
         }
+        state[layers.width() - 1] = 0; // reserved for the wording score
     }
 
     /** Sets the derivatives of the weighted cross-entropy. */
@@ -164,7 +157,9 @@ final class NetworkFitter {
         float weight = unit.weight() / BATCH_WEIGHT;
         float spamWeight = sample.source() == Sample.Source.GROUND_TRUTH ? groundTruthWeight * weight : weight;
         Arrays.fill(backward.outputErrors[index], 0);
-        setError(index, Output.SPAM, unit.spam(), spamWeight);
+        // The network must outweigh the wording of a quoted or attached prompt, but find boilerplate without its help.
+        float logOdds = forward.output(index, Output.SPAM) + (unit.spam() < 0.5 ? wording.of(unit.inputs()) : 0);
+        backward.outputErrors[index][Output.SPAM.ordinal()] = spamWeight * error(logOdds, unit.spam());
         if (sample.source().isGroundTruth()) {
             setError(index, Output.OUTSIDE_MAIN_TEXT, unit.spam(), weight);
         }

@@ -40,17 +40,6 @@ public final class NetworkTraining {
             weighting tf=count idf=no norm=l2
             """);
 
-    /** The samples of all epochs, and those that only the last one has. */
-    private record Samples(List<Sample> main, List<Sample> last) {
-        Samples without(int fold, Settings settings) {
-            return new Samples(inFold(main, fold, false, settings), inFold(last, fold, false, settings));
-        }
-
-        Network fit(SubwordVectors vectors, Settings settings) {
-            return NetworkFitter.fit(main, last, vectors, settings);
-        }
-    }
-
     private NetworkTraining() {}
 
     /**
@@ -60,12 +49,12 @@ public final class NetworkTraining {
      */
     public static Model fit(NetworkData data, Model parts, Settings settings, Consumer<String> progress) {
         SubwordVectors vectors = vectors(data, settings);
-        Samples samples = samples(data, parts, vectors, settings, progress);
-        List<Network> networks = Stream.of(samples, samples.without(0, settings))
+        List<Sample> samples = samples(data, parts, vectors, settings, progress);
+        List<Network> networks = Stream.of(samples, inFold(samples, 0, false, settings))
                 .parallel()
-                .map(own -> own.fit(vectors, settings))
+                .map(own -> NetworkFitter.fit(own, vectors, settings))
                 .toList();
-        List<Scored> heldOut = NetworkThresholds.score(networks.get(1), inFold(samples.main, 0, true, settings));
+        List<Scored> heldOut = NetworkThresholds.score(networks.get(1), inFold(samples, 0, true, settings));
         NetworkThresholds thresholds = NetworkThresholds.select(heldOut, settings);
         Map<String, String> manifest = new TreeMap<>(thresholds.scores(heldOut));
         manifest.put("recipe", FINE_TUNING.toString());
@@ -76,13 +65,13 @@ public final class NetworkTraining {
     /** Trains one model without each {@linkplain #foldOf fold}. They share the calibration and the thresholds. */
     public static List<Model> fitFolds(NetworkData data, Model parts, Settings settings, Consumer<String> progress) {
         SubwordVectors vectors = vectors(data, settings);
-        Samples samples = samples(data, parts, vectors, settings, progress);
+        List<Sample> samples = samples(data, parts, vectors, settings, progress);
         List<Network> networks = IntStream.range(0, settings.integer("network.folds"))
                 .parallel()
-                .mapToObj(fold -> samples.without(fold, settings).fit(vectors, settings))
+                .mapToObj(fold -> NetworkFitter.fit(inFold(samples, fold, false, settings), vectors, settings))
                 .toList();
         NetworkThresholds thresholds = NetworkThresholds.select(
-                NetworkThresholds.score(networks.get(0), inFold(samples.main, 0, true, settings)), settings);
+                NetworkThresholds.score(networks.get(0), inFold(samples, 0, true, settings)), settings);
         return networks.stream()
                 .map(network -> model(network, thresholds, parts))
                 .toList();
@@ -108,13 +97,13 @@ public final class NetworkTraining {
         return VectorProjection.of(VectorTable.builtIn(), paragraphs, settings.integer("network.vector-size"));
     }
 
-    private static Samples samples(
+    private static List<Sample> samples(
             NetworkData data, Model parts, SubwordVectors vectors, Settings settings, Consumer<String> progress) {
         Supplier<NetworkRows> extractors = () -> new NetworkRows(parts, vectors);
         List<Sample> samples = NetworkSamples.of(data, extractors, settings);
         long units = samples.stream().mapToLong(sample -> sample.units().size()).sum();
         progress.accept("training on " + units + " units of " + samples.size() + " texts");
-        return new Samples(samples, NetworkSamples.ofLastEpoch(data, extractors, settings));
+        return samples;
     }
 
     static Model model(Network network, NetworkThresholds thresholds, Model parts) {

@@ -2,6 +2,7 @@ package org.parasift.train.news.internal.network;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -12,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.network.UnitRow;
+import org.parasift.features.internal.network.Input;
 import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.generators.LabelledText;
 import org.parasift.train.news.internal.segments.LabelledLines;
 import org.parasift.train.news.internal.segments.LabelledLines.Label;
 import org.parasift.train.news.internal.segments.Scrape;
@@ -91,9 +94,24 @@ final class SampleEncoder {
                 units.add(new Sample.Unit(
                         row.inputs(), (float) target, (float) weight, kind, row.isScored() ? story : 0));
             }
+            if (source == Sample.Source.NOTICES) {
+                units.stream().filter(unit -> unit.kind() != null).forEach(notice -> hideCohesion(notice, units));
+            }
             samples.add(new Sample(site, source, units));
         }
         return samples;
+    }
+
+    /** Gives a notice the inputs for cohesion and meaning of the story unit that is nearest in length. */
+    private static void hideCohesion(Sample.Unit notice, List<Sample.Unit> units) {
+        float[] own = notice.inputs().numbers();
+        int length = Input.SHAPE_LENGTH.ordinal();
+        int first = Input.COHESION_ANYWHERE.ordinal();
+        units.stream()
+                .filter(unit -> unit.story() > 0)
+                .map(unit -> unit.inputs().numbers())
+                .min(Comparator.comparingDouble(story -> Math.abs(story[length] - own[length])))
+                .ifPresent(story -> System.arraycopy(story, first, own, first, Input.COUNT - first));
     }
 
     private static boolean isPartOfMixed(UnitRow row, SyntheticParagraph line) {

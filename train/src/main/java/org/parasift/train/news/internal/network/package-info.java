@@ -1,9 +1,10 @@
 /**
  * Trains the network of a news model. Internal: may change in any release.
  *
- * <p>Start with {@code NetworkTraining}. It takes the texts of {@code NetworkData}, adds those of {@code StoryEdits},
+ * <p>Start with {@code NetworkTraining}. It takes the texts of {@code NetworkData}, adds those of {@code Generators},
  * and encodes them as {@code Sample}s in several layouts. {@code NetworkFitter} runs the epochs with
- * {@code BackwardPass}, {@code Adam} and {@code Embeddings}. {@code NetworkThresholds} calibrates the result.
+ * {@code BackwardPass}, {@code Adam} and {@code Embeddings}, and adds a {@code WordingScore}.
+ * {@code NetworkThresholds} calibrates the result.
  */
 @NullMarked
 package org.parasift.train.news.internal.network;

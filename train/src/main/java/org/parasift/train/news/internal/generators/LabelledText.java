@@ -1,4 +1,4 @@
-package org.parasift.train.news.internal.network;
+package org.parasift.train.news.internal.generators;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,15 +1,18 @@
-package org.parasift.train.news.internal.network;
+package org.parasift.train.news.internal.generators;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.Prose;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.segments.Scraper;
 
 /** Puts English prompts and credits next to story text or into it, so that their wording alone does not remove that text. */
 final class Prompts {
@@ -19,8 +22,6 @@ final class Prompts {
     private static final List<List<String>> QUOTATION_MARKS =
             List.of(List.of("“", "”"), List.of("\"", "\""), List.of("«", "»"));
 
-    private static final Pattern QUOTED = Pattern.compile("^[“\"](\\p{Lu}[^”\"]{30,250})[,.][”\"]");
-
     /** A generated line counts this much more than the copied lines around it. */
     private static final double GENERATED_WEIGHT = 3;
 
@@ -28,18 +29,21 @@ final class Prompts {
     private static final int MAX_LINES = 12;
     private static final int MIN_WORDS = 4;
 
+    private final ByLanguage<LabelledText> hosts;
     private final List<LabelledText> english;
     private final List<String> prompts;
     private final List<String> appeals;
+    private final List<String> headlines;
     private final SplittableRandom random;
 
-    /** Collects the sentences and the prompts of the English ones among some labelled texts. */
-    Prompts(List<LabelledText> labelled, SplittableRandom random) {
-        this.english = labelled.stream()
-                .filter(text -> text.language().equals("en") && !sentences(text).isEmpty())
+    private Prompts(Pools pools, SplittableRandom random) {
+        this.hosts = pools.hosts;
+        this.english = hosts.in(LanguageDetector.ENGLISH).stream()
+                .filter(text -> sentences(text).findAny().isPresent())
                 .toList();
-        this.prompts = english.stream()
-                .flatMap(text -> text.lines().stream())
+        this.prompts = Stream.concat(
+                        english.stream().flatMap(text -> text.lines().stream()),
+                        pools.written.in(LanguageDetector.ENGLISH).stream().map(Pools.Line::paragraph))
                 .filter(line -> line.spam() && line.sure() && line.kind().equals(Kinds.PROMO))
                 .map(SyntheticParagraph::text)
                 .filter(line -> line.length() <= MAX_PROMPT)
@@ -47,11 +51,18 @@ final class Prompts {
                 .toList();
         this.appeals =
                 prompts.stream().filter(line -> Prose.isProse(line, MIN_WORDS)).toList();
+        this.headlines = pools.sources.english().headlines();
         this.random = random;
     }
 
-    boolean isEmpty() {
-        return english.isEmpty();
+    /** Returns a generator that calls one of the methods below. */
+    static Generator generator(Function<Prompts, LabelledText> method, Scraper scraper) {
+        return (pools, count, draws) -> {
+            Prompts prompts = new Prompts(pools, draws.random());
+            return Stream.generate(() -> new GeneratedText(method.apply(prompts)).with(scraper))
+                    .limit(prompts.english.isEmpty() ? 0 : count)
+                    .toList();
+        };
     }
 
     /** Returns an English story with short boilerplate between its paragraphs, some of which are only one sentence. */
@@ -60,7 +71,7 @@ final class Prompts {
         List<SyntheticParagraph> lines = beginning(host, MAX_LINES);
         for (int at = lines.size(); at > 0; at -= 2 + random.nextInt(6)) {
             at = Math.min(at, lines.size());
-            boolean isReal = !prompts.isEmpty() && random.nextBoolean();
+            boolean isReal = !prompts.isEmpty() && random.nextInt(3) == 0;
             lines.add(
                     at, SyntheticParagraph.spam(isReal ? pick(prompts) : Phrases.draw(pick(ATTACHMENTS), random), ""));
             if (random.nextBoolean()) {
@@ -70,7 +81,12 @@ final class Prompts {
                 lines.add(Math.min(lines.size(), at + random.nextInt(2)), SyntheticParagraph.own(text));
             }
         }
-        return host.with(lines);
+        if (random.nextInt(3) == 0) {
+            SyntheticParagraph caption = SyntheticParagraph.own(Phrases.draw("captions", random));
+            SyntheticParagraph credit = SyntheticParagraph.spam(Phrases.draw("credits", random));
+            lines.addAll(random.nextInt(1, lines.size()), List.of(caption, credit));
+        }
+        return emphasizing(host.with(lines), SyntheticParagraph::spam);
     }
 
     /** Returns an English story in which some lines are a sentence and a prompt. The label guide keeps such a line. */
@@ -80,8 +96,9 @@ final class Prompts {
         for (int at = lines.size(); at > 0; at -= 3 + random.nextInt(8)) {
             String sentence = shortSentence(host);
             String shortened = random.nextInt(3) == 0 ? sentence.replaceFirst("\\.$", "") : sentence;
-            String mixed = random.nextBoolean() ? prompt() + " " + sentence : shortened + " " + prompt();
-            SyntheticParagraph line = random.nextInt(4) == 0
+            String notice = random.nextInt(4) == 0 ? teaser() : prompt();
+            String mixed = random.nextBoolean() ? notice + " " + sentence : shortened + " " + notice;
+            SyntheticParagraph line = random.nextInt(3) == 0
                     ? SyntheticParagraph.spam(prompt() + " " + prompt(), Kinds.PROMO)
                     : new SyntheticParagraph(mixed, false, Kinds.MIXED, true);
             lines.removeIf(own -> own.text().contains(sentence));
@@ -94,24 +111,8 @@ final class Prompts {
         return emphasizing(host.with(lines), line -> line.spam() || line.kind().equals(Kinds.MIXED));
     }
 
-    /** Returns an English story or column that ends with one prompt, without other boilerplate to give it away. */
-    LabelledText afterStory(List<LabelledText> hosts) {
-        LabelledText host = pick(hosts.isEmpty() || random.nextBoolean() ? english : hosts);
-        List<SyntheticParagraph> story = host.story();
-        List<SyntheticParagraph> lines =
-                new ArrayList<>(story.subList(Math.max(0, story.size() - random.nextInt(3, MAX_LINES)), story.size()));
-        lines.add(SyntheticParagraph.spam(prompt(), Kinds.PROMO));
-        return emphasizing(host.with(lines), SyntheticParagraph::spam);
-    }
-
-    /** Returns one short sentence, often with a prompt. It has the shape of an error page. */
-    LabelledText brief() {
-        LabelledText host = pick(english);
-        SyntheticParagraph sentence = SyntheticParagraph.own(shortSentence(host));
-        return host.with(
-                random.nextInt(3) == 0
-                        ? List.of(sentence)
-                        : List.of(sentence, SyntheticParagraph.spam(prompt(), Kinds.PROMO)));
+    private String teaser() {
+        return headlines.isEmpty() ? prompt() : Phrases.draw("pointers", random) + " " + pick(headlines);
     }
 
     private String prompt() {
@@ -119,7 +120,8 @@ final class Prompts {
     }
 
     /** Returns a story in any language that quotes an English post of up to three lines, which may include an appeal. */
-    LabelledText inQuotation(LabelledText host) {
+    LabelledText inQuotation() {
+        LabelledText host = hosts.draw(new Draws(random));
         List<SyntheticParagraph> lines = beginning(host, MAX_LINES);
         List<String> post = new ArrayList<>(List.of(shortSentence(pick(english))));
         if (random.nextInt(3) > 0) {
@@ -155,24 +157,6 @@ final class Prompts {
         return emphasizing(host.with(lines), line -> line.equals(after) || post.contains(line.text()));
     }
 
-    /** Returns an English story that ends with one of its quotations, without marks and below an attribution. */
-    LabelledText withStatement() {
-        LabelledText host = pick(english);
-        List<SyntheticParagraph> lines = beginning(host, MAX_LINES);
-        List<String> quoted = host.story().stream()
-                .skip(lines.size())
-                .flatMap(line -> QUOTED.matcher(line.text()).results())
-                .map(match -> match.group(1) + ".")
-                .toList();
-        if (quoted.isEmpty()) {
-            return host.with(lines);
-        }
-        List<SyntheticParagraph> statement = List.of(
-                SyntheticParagraph.own(Phrases.draw("attributions", random)), SyntheticParagraph.own(pick(quoted)));
-        lines.addAll(statement);
-        return emphasizing(host.with(lines), statement::contains);
-    }
-
     private static LabelledText emphasizing(LabelledText text, Predicate<SyntheticParagraph> isGenerated) {
         List<Double> weights = text.lines().stream()
                 .map(line -> isGenerated.test(line) ? GENERATED_WEIGHT : 1)
@@ -187,19 +171,18 @@ final class Prompts {
 
     /** Returns the shortest of a few random sentences. */
     private String shortSentence(LabelledText text) {
-        List<String> sentences = sentences(text);
+        List<String> sentences = sentences(text).toList();
         return random.ints(1 + random.nextInt(8), 0, sentences.size())
                 .mapToObj(sentences::get)
                 .min(Comparator.comparingInt(String::length))
                 .orElseThrow();
     }
 
-    private static List<String> sentences(LabelledText text) {
+    private static Stream<String> sentences(LabelledText text) {
         return text.story().stream()
                 .filter(line -> !line.kind().equals(Kinds.MIXED))
                 .flatMap(line -> Prose.sentences(line.text()).stream())
-                .filter(sentence -> Prose.isProse(sentence, MIN_WORDS) && !sentence.matches(".*[\"“”].*"))
-                .toList();
+                .filter(sentence -> Prose.isProse(sentence, MIN_WORDS) && !sentence.matches(".*[\"“”].*"));
     }
 
     private <T> T pick(List<T> items) {

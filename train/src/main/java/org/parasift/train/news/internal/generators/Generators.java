@@ -1,0 +1,86 @@
+package org.parasift.train.news.internal.generators;
+
+import static org.parasift.train.news.internal.generators.Generator.editing;
+import static org.parasift.train.news.internal.generators.Generator.editingEnglish;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.segments.Scraper;
+
+/**
+ * Lists the generators of the network's training texts. Immutable and thread-safe.
+ *
+ * <p>Each has the settings {@code network.generators.NAME.count} and {@code .weight}, and random numbers of its own, so
+ * that changing one leaves the texts of the others as they are. See docs/internals/generators.md for their effects.
+ */
+public final class Generators {
+    private static final Map<String, Generator> ALL = list();
+
+    private final Pools pools;
+
+    public Generators(Sources sources, Settings settings) {
+        this.pools = new Pools(sources, settings);
+    }
+
+    private static Map<String, Generator> list() {
+        Map<String, Generator> all = new LinkedHashMap<>();
+
+        // Story text that resembles boilerplate.
+        all.put("live-blogs", editing(Genres::liveBlog));
+        all.put("timelines", editing(Genres::timeline));
+        all.put("short-items", editing(Genres::shortItem));
+        all.put("posts", editing(Genres::post));
+        all.put("round-ups", editing(Genres::roundUp));
+        all.put("archives", editing(Genres::archived));
+        all.put("transcripts", Genres::transcripts);
+        all.put("sub-headings", editing(ShortLines::subheadings));
+        all.put("lists", editing(ShortLines::list));
+        all.put("sentences", UnknownLanguages::sentences);
+        all.put("ciphers", UnknownLanguages::ciphers);
+        all.put("attachments", Prompts.generator(Prompts::besideStory, Scraper.ATTACHED));
+        all.put("mixed-lines", Prompts.generator(Prompts::withinLines, Scraper.TRUE_LINES));
+        all.put("quotations", Prompts.generator(Prompts::inQuotation, Scraper.TRUE_LINES));
+        all.put("voices", Voices::generate);
+        all.put("paywalls", Pages::paywalls);
+
+        // Boilerplate in unusual positions.
+        all.put("written-lines", Notices::written);
+        all.put("english-prompts", Notices::english);
+        all.put("pointers", editing(Notices::pointer));
+        all.put("moved-notices", Notices::moved);
+        all.put("harvested-notices", Notices::harvested);
+        all.put("authors", editing(Notices::authors));
+        all.put("repeats", editing(Notices::repeat));
+        all.put("leads", editing(OtherStories::lead));
+        all.put("random-headlines", editing(OtherStories::randomHeadlines));
+        all.put("lone-headlines", editingEnglish(OtherStories::loneHeadline));
+        all.put("related-headlines", editing(OtherStories::relatedHeadlines));
+        all.put("error-pages", (pools, count, draws) -> Pages.errors(count, draws));
+        all.put("empty-pages", editing(Pages::withoutStory));
+
+        // Both, in English.
+        all.put("layouts", TreeGenerators::layouts);
+        all.put("damage", TreeGenerators::damage);
+        return all;
+    }
+
+    /** Returns the names of the generators, in a fixed order. */
+    public static List<String> names() {
+        return List.copyOf(ALL.keySet());
+    }
+
+    /** Runs a generator. It returns fewer texts than its count if the sources lack the material. */
+    public List<GeneratedText> generate(String name, SplittableRandom random) {
+        int count = pools.settings.integer("network.generators." + name + ".count");
+        return Objects.requireNonNull(ALL.get(name), name).generate(pools, count, new Draws(random));
+    }
+
+    /** Returns the weight of a generator's texts, relative to a labelled English article. */
+    public double weight(String name) {
+        return pools.settings.number("network.generators." + name + ".weight");
+    }
+}
