@@ -2,7 +2,6 @@ package org.parasift.train.news.internal.generators;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -18,16 +17,8 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /** Puts prompts, bylines and other notices anywhere in a story, so that their wording counts in every position. */
 final class Notices {
-    private static final Set<String> KINDS = Set.of(Kinds.PROMO, Kinds.FURNITURE, Kinds.BYLINE);
-    private static final int MAX_LENGTH = 400;
-
-    /** Shorter furniture outside the story is mostly a menu item, which could be a sub-heading inside it. */
-    private static final int MIN_FURNITURE = 25;
-
     /** A shorter line could be a refrain or an answer. */
     private static final int MIN_REPEAT = 70;
-
-    private static final int MAX_PER_SITE = 60;
 
     /** A language with fewer stories also uses ordinary sentences. */
     private static final int FEW_HOSTS = 30;
@@ -41,12 +32,12 @@ final class Notices {
 
     /** Inserts the notices of labelled texts. */
     static List<GeneratedText> moved(Pools pools, int count, Draws draws) {
-        return inserting(in(pools.sources.labelled()), pools, count, draws);
+        return inserting(Pools.noticesIn(pools.sources.labelled()), pools, count, draws);
     }
 
     /** Inserts the notices of unlabelled articles. */
     static List<GeneratedText> harvested(Pools pools, int count, Draws draws) {
-        return inserting(in(pools.sources.harvested()), pools, count, draws);
+        return inserting(Pools.noticesIn(pools.sources.harvested()), pools, count, draws);
     }
 
     /** Inserts English prompts from templates, and the model-written English notices and their lookalikes. */
@@ -117,33 +108,6 @@ final class Notices {
             int copies = draws.oneIn(2) ? 1 : draws.between(2, 30);
             draft.lines.addAll(draws.between(original + 1, draft.lines.size()), Collections.nCopies(copies, copy));
         }
-    }
-
-    /** Returns the distinct notices of some texts that would be boilerplate in any position. */
-    static List<Pools.Line> in(List<LabelledText> texts) {
-        Set<Pools.Line> notices = new LinkedHashSet<>();
-        Map<String, Integer> perSite = new HashMap<>();
-        for (LabelledText text : texts) {
-            int storyStart = text.header().size();
-            int storyEnd = text.lines().size() - text.footer().size();
-            for (int i = 0; i < text.lines().size(); i++) {
-                Pools.Line line = new Pools.Line(text.language(), text.lines().get(i));
-                if (isNotice(line.paragraph(), i >= storyStart && i < storyEnd)
-                        && !notices.contains(line)
-                        && perSite.merge(text.site(), 1, Integer::sum) <= MAX_PER_SITE) {
-                    notices.add(line);
-                }
-            }
-        }
-        return List.copyOf(notices);
-    }
-
-    private static boolean isNotice(SyntheticParagraph line, boolean isInsideStory) {
-        int length = line.text().length();
-        boolean isClear = (isInsideStory && line.kind().equals(Kinds.FURNITURE))
-                || length >= MIN_FURNITURE
-                || line.kind().equals(Kinds.PROMO);
-        return line.spam() && line.sure() && KINDS.contains(line.kind()) && length <= MAX_LENGTH && isClear;
     }
 
     /** Uses each line in turn, together with up to three random ones of its language. */

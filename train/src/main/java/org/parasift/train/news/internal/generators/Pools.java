@@ -1,8 +1,10 @@
 package org.parasift.train.news.internal.generators;
 
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +23,14 @@ final class Pools {
     private static final int RECURRING = 3;
 
     private static final int MAX_PARAGRAPH = 700;
+
+    private static final Set<String> NOTICE_KINDS = Set.of(Kinds.PROMO, Kinds.FURNITURE, Kinds.BYLINE);
+    private static final int MAX_NOTICE = 400;
+
+    /** Shorter furniture outside the story is mostly a menu item, which could be a sub-heading inside it. */
+    private static final int MIN_FURNITURE = 25;
+
+    private static final int NOTICES_PER_SITE = 60;
 
     /** Matches the words before a headline, such as {@code Lire aussi :}. */
     private static final Pattern POINTER = Pattern.compile("^[^\\d:：.]{4,24}?(?=\\s?[:：]\\s?\\D{15})");
@@ -69,7 +79,7 @@ final class Pools {
                 .toList();
         stories = new ByLanguage<>(titled.stream(), Story::language);
         related = new RelatedStories(titled);
-        notices = new ByLanguage<>(Notices.in(sources.labelled()).stream(), Line::language);
+        notices = new ByLanguage<>(noticesIn(sources.labelled()).stream(), Line::language);
         written = new ByLanguage<>(sources.written().stream().map(Pools::line), Line::language);
         pointers = new ByLanguage<>(written.all().flatMap(Pools::pointer), Line::language);
         authors = sources.labelled().stream()
@@ -84,6 +94,33 @@ final class Pools {
     String title(LabelledText host) {
         String first = host.lines().get(0).text();
         return occurrences.getOrDefault(first, 0) < RECURRING ? titleByFirstLine.getOrDefault(first, "") : "";
+    }
+
+    /** Returns the distinct notices of some texts that would be boilerplate in any position. */
+    static List<Line> noticesIn(List<LabelledText> texts) {
+        Set<Line> notices = new LinkedHashSet<>();
+        Map<String, Integer> perSite = new HashMap<>();
+        for (LabelledText text : texts) {
+            int storyStart = text.header().size();
+            int storyEnd = text.lines().size() - text.footer().size();
+            for (int i = 0; i < text.lines().size(); i++) {
+                Line line = new Line(text.language(), text.lines().get(i));
+                if (isNotice(line.paragraph(), i >= storyStart && i < storyEnd)
+                        && !notices.contains(line)
+                        && perSite.merge(text.site(), 1, Integer::sum) <= NOTICES_PER_SITE) {
+                    notices.add(line);
+                }
+            }
+        }
+        return List.copyOf(notices);
+    }
+
+    private static boolean isNotice(SyntheticParagraph line, boolean isInsideStory) {
+        int length = line.text().length();
+        boolean isClear = (isInsideStory && line.kind().equals(Kinds.FURNITURE))
+                || length >= MIN_FURNITURE
+                || line.kind().equals(Kinds.PROMO);
+        return line.spam() && line.sure() && NOTICE_KINDS.contains(line.kind()) && length <= MAX_NOTICE && isClear;
     }
 
     /** A caption may end with a credit, which is not story once the line is divided. */

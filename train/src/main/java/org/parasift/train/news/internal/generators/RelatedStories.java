@@ -52,7 +52,7 @@ final class RelatedStories {
     }
 
     private static List<String> keys(String language, String text) {
-        return ShortLines.words(text.toLowerCase(Locale.ROOT)).stream()
+        return Words.of(text.toLowerCase(Locale.ROOT)).stream()
                 .distinct()
                 .map(word -> language + " " + word)
                 .toList();

@@ -14,10 +14,6 @@ import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** Adds short lines of story, so that the network does not take every short line for a teaser or a menu item. */
 final class ShortLines {
-    /** A word or number, or a few characters of a script without spaces. */
-    private static final Pattern WORD =
-            Pattern.compile("[\\u3040-\\u9fff]{1,2}|[\\p{L}\\p{M}\\p{N}&&[^\\u3040-\\u9fff]]+");
-
     private static final Pattern NAME = Pattern.compile("(?<=[\\p{Ll},] )\\p{Lu}\\p{L}{2,}(?: \\p{Lu}\\p{L}+){0,3}");
     private static final List<String> HEADINGS =
             List.of("%s", "%s", "%s", "%s", "%s", "%s?", "%s:", "“%s”", "## %s", "## %s", "### %s", "**%s**");
@@ -41,8 +37,8 @@ final class ShortLines {
         String separator = draws.pick(List.of(": ", ": ", ", ", " - ", " | "));
         boolean isUpperCase = draws.oneIn(10);
         for (int at = draft.lines.size() - draws.between(1, 3); at > 1; at -= draws.between(2, 5)) {
-            List<String> own = words(draft.lines.get(at).text());
-            List<String> other = words(draws.pick(draft.host.story()).text());
+            List<String> own = Words.of(draft.lines.get(at).text());
+            List<String> other = Words.of(draws.pick(draft.host.story()).text());
             if (draft.lines.get(at).sure() && own.size() >= MIN_WORDS && other.size() >= MIN_WORDS) {
                 List<String> heading = new ArrayList<>();
                 for (int length = draws.between(1, longest); heading.size() < length; ) {
@@ -137,17 +133,13 @@ final class ShortLines {
 
     /** Returns some consecutive words of a text, starting with a capital. */
     static String excerpt(String text, int length, Draws draws) {
-        List<String> words = words(text);
+        List<String> words = Words.of(text);
         return words.isEmpty() ? text : join(run(words, length, draws));
     }
 
     /** Returns the first few runs of capitalized words inside the sentences of a text. */
     static List<String> names(String text) {
         return NAME.matcher(text).results().limit(8).map(MatchResult::group).toList();
-    }
-
-    static List<String> words(String text) {
-        return WORD.matcher(text).results().map(MatchResult::group).toList();
     }
 
     private static List<String> run(List<String> words, int length, Draws draws) {
