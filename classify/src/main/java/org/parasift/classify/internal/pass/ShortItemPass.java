@@ -77,7 +77,9 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
     }
 
     private boolean isDroppedOnGuess(Unit unit, Set<String> seen) {
+        // A line that scores as story is dropped only because the user has lowered the threshold.
         if (unit.decision != Decision.DROP
+                || !unit.prediction.isSpam()
                 || unit.basis == Basis.ERROR_PAGE
                 || unit.basis == Basis.SUBJECT
                 || !NetworkGuess.decides(unit, scorer)) {
