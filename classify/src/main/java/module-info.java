@@ -7,6 +7,7 @@ module org.parasift.classify {
 
     // These packages serve Parasift's other jars and may change in any release. The exports are unqualified because
     // those jars may be on the class path, which a qualified export cannot name.
+    exports org.parasift.classify.internal.duplicate;
     exports org.parasift.classify.internal.file;
     exports org.parasift.classify.internal.language;
     exports org.parasift.classify.internal.legacy.pieces;
