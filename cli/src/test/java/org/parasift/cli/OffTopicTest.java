@@ -28,10 +28,10 @@ class OffTopicTest {
                 clean(Samples.csv() + "d,news\r\n", "--to", "csv", "--results").out();
         assertThat(out)
                 .startsWith(
-                        "id,topic,text,parasift_outcome,parasift_topic,parasift_topic_probability,parasift_removed\r\n")
+                        "id,topic,text,parasift_outcome,parasift_topic,parasift_topic_probability,parasift_removed,parasift_language\r\n")
                 .containsPattern(
-                        "\",usual,on-topic,(0\\.9\\d{5}|1\\.000000),1\r\nb,news,,emptied,off-topic,0\\.0\\d{5},4\r\nc,")
-                .endsWith("d,news,,error,,,\r\n");
+                        "\",usual,on-topic,(0\\.9\\d{5}|1\\.000000),1,en\r\nb,news,,emptied,off-topic,0\\.0\\d{5},4,en\r\nc,")
+                .endsWith("d,news,,error,,,,\r\n");
     }
 
     @Test
@@ -39,7 +39,17 @@ class OffTopicTest {
         String once = clean(Samples.csv(), "--to", "csv", "--results").out();
         String twice = clean(once, "--to", "csv", "--results").out();
         assertThat(twice.lines().findFirst()).isEqualTo(once.lines().findFirst());
-        assertThat(twice).endsWith(",0\r\n");
+        assertThat(twice).endsWith(",0,en\r\n");
+    }
+
+    @Test
+    void earlierResultsWithoutALanguageGainItsColumn() {
+        String header = "text,parasift_outcome,parasift_topic,parasift_topic_probability,parasift_removed";
+        String table = header + "\n\"" + TALKS + "\",emptied,review,0.5,9\n";
+        assertThat(clean(table, "--to", "csv", "--results").out())
+                .startsWith(header + ",parasift_language\n")
+                .contains(",usual,on-topic,")
+                .endsWith(",en\n");
     }
 
     @ParameterizedTest

@@ -51,7 +51,7 @@ class SegmentsTest {
         assertThat(run.err()).contains("segments  removed 1 inside lines");
         assertThat(result(run("clean", in, "--to=jsonl")).get("removed").asInt())
                 .isEqualTo(2);
-        assertThat(run("clean", in, "--to=csv", "--results").out()).endsWith(",2\n");
+        assertThat(run("clean", in, "--to=csv", "--results").out()).endsWith(",2,en\n");
 
         Run whole = run("clean", in, "--whole-lines");
         assertThat(whole.out()).isEqualTo(FLAT + "\n");

@@ -49,6 +49,7 @@ import picocli.CommandLine.Option;
                   parasift clean articles.csv -o clean.csv --report removed.html
                   parasift clean articles/ --out-dir clean/
                   parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
+                  parasift clean downloads/ -o corpus.csv --results --mark-duplicates
                   parasift clean pages/ --markdown --out-dir clean/
                   parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
                   parasift clean article.txt --removed removed.jsonl > clean.txt
@@ -98,9 +99,17 @@ public final class CleanCommand extends ArticleCommand {
     @Option(
             names = "--results",
             description =
-                    "Add each article's outcome, topic, topic probability and number of removed paragraphs and segments as"
-                            + " columns of CSV and TSV output. JSON output always has them.")
+                    "Add each article's outcome, topic, topic probability, number of removed paragraphs and segments, and"
+                            + " language as columns of CSV and TSV output. JSON output always has them.")
     private boolean results;
+
+    @Option(
+            names = "--mark-duplicates",
+            description =
+                    "Mark each article whose cleaned text nearly equals an earlier one's with that article's id, in"
+                            + " the column parasift_duplicate_of or as duplicate_of in JSON. No article is removed. Cannot be"
+                            + " combined with --out-dir or --resume.")
+    private boolean markDuplicates;
 
     @Option(
             names = "--skip-off-topic",
@@ -142,6 +151,7 @@ public final class CleanCommand extends ArticleCommand {
     private final CleaningSummary summary = new CleaningSummary();
     private @Nullable CleaningReport page;
     private @Nullable Rejects rejects;
+    private @Nullable DuplicateMarks duplicates;
     private boolean replacedInput;
 
     /** Describes the layout and speed of the finished run; null if it needs no summary. */
@@ -199,6 +209,7 @@ public final class CleanCommand extends ArticleCommand {
         Model read = classifier.model();
         checkModel(read);
         page = report.isWanted() ? new CleaningReport() : null;
+        duplicates = markDuplicates ? new DuplicateMarks() : null;
         try (InputReadings readings =
                 learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
             write(readings);
@@ -211,6 +222,9 @@ public final class CleanCommand extends ArticleCommand {
             outcomes.tellTemplates(console);
         }
         outcomes.tell(console, read, skipOffTopic);
+        if (duplicates != null) {
+            duplicates.warn(console);
+        }
         if (page != null) {
             boolean piped = !writesFiles() || input.names().contains("-");
             report.write(console, page, read, Rerun.of(spec, replacedInput, piped));
@@ -231,6 +245,15 @@ public final class CleanCommand extends ArticleCommand {
                 !report.instead() || (writesFiles() && !OptionValues.isDash(removed)),
                 "--report - requires all other output to go to files");
         check(!learnTemplates || requestField == null, "--learn-templates cannot answer requests one by one");
+        if (markDuplicates) {
+            check(
+                    folder == null,
+                    "--mark-duplicates requires one output, not a folder (use -o FILE.csv or -o FILE.jsonl)");
+            check(
+                    to != OutputFormat.TEXT,
+                    "--mark-duplicates requires a table or JSON (use -o FILE.csv or --to jsonl)");
+            check(!resume, "--resume cannot continue --mark-duplicates, which compares all articles (omit --resume)");
+        }
     }
 
     private void checkModel(Model read) {
@@ -254,9 +277,11 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private String describe(String settings, String otherOutputs) {
+        // A table that 0.6.0 began lacks the language column, so no rows may be appended to it.
+        String resultColumns = folder == null ? " results language" : " results";
         return "clean " + to + " " + settings + (least == null ? "" : " keep " + least)
-                + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
-                + otherOutputs + (learnTemplates ? " learn-templates" : "");
+                + (results ? resultColumns : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
+                + otherOutputs + (learnTemplates ? " learn-templates" : "") + (markDuplicates ? " duplicates" : "");
     }
 
     private boolean writesFiles() {
@@ -374,7 +399,7 @@ public final class CleanCommand extends ArticleCommand {
     private void toStream(InputReadings readings, @Nullable OutputFiles files, @Nullable RecordOutput spans)
             throws IOException {
         OutputFiles own = output.toFile() ? files : null;
-        CleanedRecords records = new CleanedRecords(recordOptions());
+        CleanedRecords records = new CleanedRecords(recordOptions(), markDuplicates);
         StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans);
         scanColumns(readings, records);
         DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
@@ -435,6 +460,9 @@ public final class CleanCommand extends ArticleCommand {
         if (fromKept.isPresent()) {
             console.say("          from the kept articles: " + fromKept.get());
         }
+        if (duplicates != null) {
+            console.say("marked    " + duplicates.summary());
+        }
     }
 
     private CleanedRecords.Options recordOptions() {
@@ -446,7 +474,15 @@ public final class CleanCommand extends ArticleCommand {
                 new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates(), skipOffTopic);
         ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(
-                cleaner, input, detailedRecords(), tally, requestField, batches, cannotClean, removed != null);
+                cleaner,
+                input,
+                detailedRecords(),
+                tally,
+                requestField,
+                batches,
+                cannotClean,
+                removed != null,
+                duplicates);
     }
 
     private void scanColumns(InputReadings readings, CleanedRecords records) throws IOException {

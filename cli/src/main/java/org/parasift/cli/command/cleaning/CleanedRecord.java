@@ -11,7 +11,7 @@ import org.parasift.train.report.ReportedArticle;
 /**
  * What a worker thread has made of one record.
  *
- * @param result null if the record failed or was finished by an interrupted run
+ * @param result null if the record failed, was only compared, or was finished by an interrupted run
  * @param reported null unless the worker has prepared the article for the report
  * @param entry formats the output; called once, in input order
  */
@@ -27,7 +27,7 @@ record CleanedRecord(
         return new CleanedRecord(result, null, () -> new Entry(line, ""));
     }
 
-    static CleanedRecord failed(Supplier<Entry> entry) {
+    static CleanedRecord withoutResult(Supplier<Entry> entry) {
         return new CleanedRecord(null, null, entry);
     }
 }

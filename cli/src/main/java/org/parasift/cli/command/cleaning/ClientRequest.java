@@ -28,9 +28,17 @@ import org.parasift.train.io.Notices;
  * @param utf8 whether the page is in UTF-8, whatever it declares; otherwise its charset is detected as for a file
  * @param batch names the articles whose sites are checked together, or is empty; see {@link ClientBatches}
  * @param endsBatch whether the record has no article and asks for the warnings on its batch
+ * @param compare whether to apply {@code --mark-duplicates} to the text without cleaning it
  */
-record ClientRequest(boolean classify, boolean details, boolean page, boolean utf8, String batch, boolean endsBatch) {
-    static final ClientRequest CLEAN = new ClientRequest(false, false, false, false, "", false);
+record ClientRequest(
+        boolean classify,
+        boolean details,
+        boolean page,
+        boolean utf8,
+        String batch,
+        boolean endsBatch,
+        boolean compare) {
+    static final ClientRequest CLEAN = new ClientRequest(false, false, false, false, "", false, false);
 
     /** Reads the request in a field of a record. A record without one is cleaned. */
     static ClientRequest in(Document.Text record, String field) {
@@ -48,7 +56,8 @@ record ClientRequest(boolean classify, boolean details, boolean page, boolean ut
                 request.path("page").asBoolean(),
                 request.path("utf8").asBoolean(),
                 request.path("batch").asText(""),
-                request.path("ends_batch").asBoolean());
+                request.path("ends_batch").asBoolean(),
+                request.path("compare").asBoolean());
     }
 
     /** Returns the article that a record holds. A page without text gives an article without paragraphs. */

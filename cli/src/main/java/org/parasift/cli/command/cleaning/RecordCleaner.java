@@ -1,14 +1,18 @@
 package org.parasift.cli.command.cleaning;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.internal.duplicate.MinHash;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.DetailedRecords;
+import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.io.internal.write.PredictionRecords;
 
 /**
@@ -17,6 +21,7 @@ import org.parasift.io.internal.write.PredictionRecords;
  * @param requestField the field with a record's {@link ClientRequest}, or null
  * @param cannotClean why the model can only classify, or an empty string
  * @param logsRemoved whether the removed spans are written
+ * @param duplicates used only in {@link CleanedRecord#entry}, which runs in input order; null without {@code --mark-duplicates}
  */
 record RecordCleaner(
         ArticleCleaner cleaner,
@@ -26,17 +31,21 @@ record RecordCleaner(
         @Nullable String requestField,
         ClientBatches batches,
         String cannotClean,
-        boolean logsRemoved) {
+        boolean logsRemoved,
+        @Nullable DuplicateMarks duplicates) {
     private static final PredictionRecords PREDICTIONS =
             new PredictionRecords(PredictionFormat.JSONL, false, false, false);
 
     /** Cleans a record. The file is its name in an output folder, or an empty string. */
     CleanedRecord clean(CleanedRecords records, Document document, String file) {
         if (!(document instanceof Document.Text sent)) {
-            return CleanedRecord.failed(() -> records.of((Document.Failed) document));
+            return failed(records, (Document.Failed) document);
         }
         ClientRequest request = requestField == null ? ClientRequest.CLEAN : ClientRequest.in(sent, requestField);
         Document.Text text = request.article(sent, input);
+        if (request.compare() && duplicates != null) {
+            return compared(text, duplicates);
+        }
         CleanedArticle result = text.clean(cleaner);
         if (request.endsBatch()) {
             return CleanedRecord.formatted(result, batches.end(request.batch()));
@@ -49,7 +58,7 @@ record RecordCleaner(
                     result, request.details() ? detailed.predictions(text, result) : PREDICTIONS.of(text, result));
         }
         if (!cannotClean.isEmpty()) {
-            return CleanedRecord.failed(() -> records.of(new Document.Failed(text.id(), cannotClean)));
+            return failed(records, new Document.Failed(text.id(), cannotClean));
         }
         if (request.details()) {
             return CleanedRecord.formatted(result, detailed.cleaned(text, result));
@@ -57,11 +66,35 @@ record RecordCleaner(
         if (logsRemoved) {
             result.removed(); // computes the reasons while this thread still holds the article's features
         }
-        CleanedRecord.Reported reported = tally.prepare(text, result);
+        return new CleanedRecord(result, tally.prepare(text, result), entry(records, text, result, file));
+    }
+
+    private CleanedRecord failed(CleanedRecords records, Document.Failed failure) {
+        return CleanedRecord.withoutResult(() -> {
+            if (duplicates != null) {
+                duplicates.add(failure.id(), Optional.empty());
+            }
+            return records.of(failure);
+        });
+    }
+
+    private static CleanedRecord compared(Document.Text text, DuplicateMarks marks) {
+        Optional<MinHash> signature = MinHash.of(text.article().text());
+        return CleanedRecord.withoutResult(
+                () -> new Entry(JsonRecords.compared(text, marks.add(text.id(), signature)), ""));
+    }
+
+    /** Formats an article on this thread, unless its output depends on the records before it. */
+    private Supplier<Entry> entry(CleanedRecords records, Document.Text text, CleanedArticle result, String file) {
+        DuplicateMarks marks = duplicates;
+        if (marks != null && !records.omits(result)) {
+            Optional<MinHash> signature = MinHash.of(result.text());
+            return () -> records.of(text, result, file, marks.add(text.id(), signature));
+        }
         if (records.isSequential()) {
-            return new CleanedRecord(result, reported, () -> records.of(text, result, file));
+            return () -> records.of(text, result, file);
         }
         Entry entry = records.of(text, result, file);
-        return new CleanedRecord(result, reported, () -> entry);
+        return () -> entry;
     }
 }

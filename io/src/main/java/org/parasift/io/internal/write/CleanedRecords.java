@@ -22,6 +22,7 @@ import org.parasift.train.io.TableRow;
 public final class CleanedRecords {
     private final Options options;
     private final boolean json;
+    private final List<ResultColumn> columns;
     private final @Nullable CleanedTable table;
 
     /** The output for one record, and its log line if one was requested. */
@@ -44,12 +45,19 @@ public final class CleanedRecords {
     }
 
     public CleanedRecords(Options options) {
-        this.options = options;
-        this.json = options.format == OutputFormat.JSONL || options.format == OutputFormat.JSON;
-        this.table = CleanedTable.of(options.format, options.results, options.csvSafe);
+        this(options, false);
     }
 
-    private boolean omits(CleanedArticle result) {
+    /** Creates a formatter whose tables have a column for duplicates if {@code marksDuplicates} is set. */
+    public CleanedRecords(Options options, boolean marksDuplicates) {
+        this.options = options;
+        this.json = options.format == OutputFormat.JSONL || options.format == OutputFormat.JSON;
+        this.columns = ResultColumn.select(options.results, marksDuplicates);
+        this.table = CleanedTable.of(options.format, columns, options.csvSafe);
+    }
+
+    /** Returns whether an article is left out of the output. */
+    public boolean omits(CleanedArticle result) {
         return options.skipOffTopic && result.isDroppedAsOffTopic();
     }
 
@@ -60,8 +68,13 @@ public final class CleanedRecords {
 
     /** Formats an article; {@code file} is its name in the output folder, or empty. */
     public Entry of(Document.Text text, CleanedArticle result, String file) {
+        return of(text, result, file, Optional.empty());
+    }
+
+    /** Formats an article with the id of the earlier one that it repeats, if any. */
+    public Entry of(Document.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
         if (table != null) {
-            return rows(table, text, result, file);
+            return rows(table, text, result, file, duplicateOf);
         }
         if (omits(result)) {
             return new Entry("", options.logged ? RemovedRecord.omitted(text, result.removed(), file, json) : "");
@@ -74,7 +87,7 @@ public final class CleanedRecords {
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String plain = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest + (lineEnded ? "" : "\n");
         return new Entry(
-                json ? JsonRecords.cleaned(text, rest, result) : plain,
+                json ? JsonRecords.cleaned(text, rest, result, duplicateOf) : plain,
                 options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");
     }
 
@@ -85,12 +98,13 @@ public final class CleanedRecords {
                     json ? JsonRecords.failed(failure.id(), failure.reason()) : "",
                     options.logged ? RemovedRecord.failed(failure, json) : "");
         }
+        List<String> results = columns.stream().map(ResultColumn::errorCell).toList();
         StringBuilder out = new StringBuilder(table.begin(failure, failure.rows()));
         for (TableRow row : failure.rows()) {
-            out.append(table.inOrder(row, table.line(row, null, null, failure.id())));
+            out.append(table.inOrder(row, table.line(row, results, failure.id())));
         }
         if (failure.rows().isEmpty()) {
-            out.append(table.failed(failure.id(), FailedFields.cells(failure)));
+            out.append(table.failed(failure.id(), FailedFields.cells(failure), results));
         }
         return new Entry(
                 out.toString(),
@@ -134,7 +148,10 @@ public final class CleanedRecords {
         return new Entry(text, options.logged && options.format != OutputFormat.TEXT ? log : "");
     }
 
-    private Entry rows(CleanedTable into, Document.Text text, CleanedArticle result, String file) {
+    private Entry rows(
+            CleanedTable into, Document.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
+        List<String> results =
+                columns.stream().map(column -> column.cell(result, duplicateOf)).toList();
         List<TableRow> rows = CleanedTable.rows(text);
         List<Integer> paragraphs = text.origin().paragraphs();
         String head = into.begin(text, rows);
@@ -143,7 +160,7 @@ public final class CleanedRecords {
         StringBuilder out = new StringBuilder(head);
         for (int i = 0; i < rows.size(); i++) {
             String cell = paragraphs.isEmpty() ? rest : paragraphCell(rows.get(i), paragraphs.get(i), result);
-            String line = omits(result) ? "" : into.line(rows.get(i), cell, result, where);
+            String line = omits(result) ? "" : into.line(rows.get(i), cell, results, where);
             out.append(file.isEmpty() ? into.inOrder(rows.get(i), line) : line);
         }
         if (!options.logged) {
@@ -167,7 +184,7 @@ public final class CleanedRecords {
         String written = out.toString();
         int end = start + cell.length();
         int resultsEnd = written.length() - rows.get(0).header().lineEnd().length();
-        int resultsStart = resultsEnd - into.resultsLength(result);
+        int resultsStart = resultsEnd - into.resultsLength(results);
         // Usually the spans are enough to rebuild the row. Otherwise the log holds its bytes.
         boolean rebuilds = written.startsWith(cell, start)
                 && end <= resultsStart

@@ -11,14 +11,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.Topic;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
@@ -34,12 +31,6 @@ import org.parasift.train.io.TableRow;
  */
 final class CleanedTable {
     private static final int MAX_COLUMNS = 10_000;
-
-    /** The columns that hold an article's results. Those of an earlier run are overwritten. */
-    private static final List<String> RESULTS =
-            List.of("parasift_outcome", "parasift_topic", "parasift_topic_probability", "parasift_removed");
-
-    private static final List<String> ERROR = List.of("error", "", "", "");
 
     private final boolean tabs;
 
@@ -76,10 +67,11 @@ final class CleanedTable {
     }
 
     /** Returns an empty table, or null if the format is not a table. */
-    static @Nullable CleanedTable of(OutputFormat format, boolean withResults, boolean safe) {
+    static @Nullable CleanedTable of(OutputFormat format, List<ResultColumn> results, boolean safe) {
         boolean tabs = format == OutputFormat.TSV;
         return tabs || format == OutputFormat.CSV
-                ? new CleanedTable(tabs, withResults ? RESULTS : List.of(), safe)
+                ? new CleanedTable(
+                        tabs, results.stream().map(ResultColumn::header).toList(), safe)
                 : null;
     }
 
@@ -188,13 +180,13 @@ final class CleanedTable {
         return rows.stream().map(row -> join(cells(row, where)) + lineEnd).collect(Collectors.joining());
     }
 
-    /** Formats a row, replacing its text unless {@code text} is null. The result is null for an unreadable record. */
-    String line(TableRow row, @Nullable String text, @Nullable CleanedArticle result, String where) {
+    /** Formats a row with one value for each result column, replacing its text unless {@code text} is null. */
+    String line(TableRow row, @Nullable String text, List<String> results, String where) {
         List<String> cells = cells(row, where);
         if (text != null) {
             cells.set(textColumn(row), text);
         }
-        return format(cells, result == null ? ERROR : results(result));
+        return format(cells, results);
     }
 
     /** Formats a row unchanged, with one value for each result column. */
@@ -203,14 +195,14 @@ final class CleanedTable {
     }
 
     /** Formats a record that could not be cleaned and is not a row. Its id is written if the table has a column for it. */
-    String failed(String id, Map<String, String> fields) {
+    String failed(String id, Map<String, String> fields, List<String> results) {
         if (header == null) {
-            earlyPlaceholders.add(() -> failed(id, fields));
+            earlyPlaceholders.add(() -> failed(id, fields, results));
             return "";
         }
         Map<String, String> cells = new HashMap<>(fields);
         idColumn().ifPresent(key -> cells.putIfAbsent(key, id));
-        return placeholder(cells, ERROR);
+        return placeholder(cells, results);
     }
 
     private Optional<String> idColumn() {
@@ -244,17 +236,10 @@ final class CleanedTable {
     }
 
     /** Returns the length of the result columns at the end of an article's line, including their separators. */
-    int resultsLength(CleanedArticle result) {
-        return resultNames.isEmpty() ? 0 : 1 + join(results(result)).length();
-    }
-
-    private static List<String> results(CleanedArticle result) {
-        OptionalDouble probability = result.topic().orElse(Topic.NOT_CHECKED).probability();
-        return List.of(
-                result.outcome().field(),
-                result.topic().map(topic -> topic.status().field()).orElse(""),
-                probability.isPresent() ? Decimals.probability(probability.getAsDouble()) : "",
-                Integer.toString(Removals.count(result)));
+    int resultsLength(List<String> results) {
+        return results.stream()
+                .mapToInt(cell -> 1 + quote(cell, separator).length())
+                .sum();
     }
 
     private String format(List<String> cells, List<String> results) {

@@ -47,11 +47,18 @@ public final class JsonRecords {
     }
 
     /** Formats a cleaned record with its results. */
-    static String cleaned(Document.Text document, String text, CleanedArticle result) {
-        return done(
-                document,
-                Optional.of(text),
-                withArticleResult(ok(document).put("removed", Removals.count(result)), result));
+    static String cleaned(Document.Text document, String text, CleanedArticle result, Optional<String> duplicateOf) {
+        JsonWriter ours = withArticleResult(ok(document).put("removed", Removals.count(result)), result);
+        return done(document, Optional.of(text), withDuplicate(ours, duplicateOf));
+    }
+
+    /** Formats a record that was only compared with the earlier ones, without its text. */
+    public static String compared(Document.Text document, Optional<String> duplicateOf) {
+        return done(document, Optional.of(""), withDuplicate(ok(document), duplicateOf));
+    }
+
+    private static JsonWriter withDuplicate(JsonWriter ours, Optional<String> duplicateOf) {
+        return duplicateOf.map(id -> ours.put("duplicate_of", id)).orElse(ours);
     }
 
     /** Formats a record without changes or results. One that is neither an object nor a row has its id and text. */

@@ -21,7 +21,7 @@ public final class OriginalRecords {
     /** Creates a writer that escapes spreadsheet formulas in tables if {@code csvSafe} is set. */
     public OriginalRecords(OutputFormat format, boolean csvSafe) {
         this.format = format;
-        this.table = CleanedTable.of(format, false, csvSafe);
+        this.table = CleanedTable.of(format, List.of(), csvSafe);
     }
 
     /** Returns the output format that is closest to an input format. */
