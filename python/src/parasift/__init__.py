@@ -8,6 +8,7 @@ The cleaning functions take the arguments of the Cleaner methods of the same nam
 Calls with the same options share one Java process.
 
 learn_templates finds the lines that recur on each site of a corpus, for the option templates.
+find_duplicates finds the texts that nearly equal an earlier one.
 
 TextClassifier and train_topic train models on your own texts.
 """
@@ -19,6 +20,7 @@ from typing import TYPE_CHECKING, Any
 
 from ._classifier import TextClassifier
 from ._cleaner import Cleaner, Errors, shared
+from ._duplicates import find_duplicates
 from ._errors import (
     JavaNotFoundError,
     NotFittedError,
@@ -61,6 +63,7 @@ __all__ = [
     "clean_column",
     "clean_html",
     "clean_many",
+    "find_duplicates",
     "learn_templates",
     "train_topic",
 ]

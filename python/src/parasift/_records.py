@@ -74,6 +74,17 @@ def warnings(answer: bytes) -> list[str]:
     return [warning["message"] for warning in json.loads(answer)["warnings"]]
 
 
+def comparison(text: object, position: int) -> bytes:
+    """Returns the request to compare a text with the earlier ones."""
+    return line({"id": str(position), **fields(text), REQUEST_FIELD: {"compare": True}})
+
+
+def duplicate_of(_sent: object, answer: bytes) -> int | None:
+    """Returns the earlier position in the answer to a comparison."""
+    position = parse(answer)[1].get("duplicate_of")
+    return None if position is None else int(position)
+
+
 def fields(text: object, *, title: object = None, site: object = None) -> dict[str, object]:
     """Returns the fields of a record: the text, which is empty if it is missing, and the metadata that exists."""
     text = "" if is_missing(text) else text
