@@ -27,9 +27,6 @@ import org.parasift.io.internal.binary.XlsxRows;
  * copied to a temporary file.
  */
 final class TypedRows implements Closeable {
-    /** Files and rows of this size are decoded whatever the limits. */
-    private static final long SMALL = 16L << 20;
-
     final Notices notices = new Notices();
     private final FileChannel copy;
     private final RowSource source;
@@ -45,11 +42,7 @@ final class TypedRows implements Closeable {
         this.copy = TemporaryFile.open();
         try (in) {
             long size = in.transferTo(Channels.newOutputStream(copy));
-            // A page holds many records, and DuckDB writes pages of 100 MB, so pages are limited by the heap.
-            var limits = new RowSource.Limits(
-                    Math.max(options.largest(), Runtime.getRuntime().maxMemory() / 2),
-                    Math.max(SMALL, size * ratio),
-                    Math.max(SMALL, options.largest()));
+            var limits = RowSource.Limits.of(size, options.largest(), ratio);
             if (!EncodedInput.begins(in.head(), 'P', 'A', 'R', '1')) {
                 source = new XlsxRows(copy, limits, (text, place) -> notices.add(text, options.name() + ":" + place));
             } else {

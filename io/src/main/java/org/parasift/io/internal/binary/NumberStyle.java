@@ -33,7 +33,7 @@ enum NumberStyle {
     private static final int MAX_DAYS = 2_958_466;
 
     /** Reads the style of each cell format, in the order in which cells refer to them. */
-    static List<NumberStyle> read(XlsxPart part) throws XMLStreamException {
+    static List<NumberStyle> read(OfficePart part) throws XMLStreamException {
         Map<String, NumberStyle> custom = new HashMap<>();
         List<NumberStyle> styles = new ArrayList<>();
         for (String name = part.next(""); !name.isEmpty(); name = part.next("")) {

@@ -20,7 +20,7 @@ final class SharedStrings implements Closeable {
         file = TemporaryFile.open();
     }
 
-    void load(XlsxPart part, RowSource.Limits limits) throws IOException, XMLStreamException {
+    void load(OfficePart part, RowSource.Limits limits) throws IOException, XMLStreamException {
         OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file), 1 << 16);
         while (part.find("si", "")) {
             byte[] bytes = part.richText().getBytes(StandardCharsets.UTF_8);

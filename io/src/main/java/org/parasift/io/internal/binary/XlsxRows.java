@@ -12,14 +12,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import javax.xml.stream.XMLStreamException;
-import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /** Streams the rows of all sheets in an Excel workbook (ECMA-376). Formulas give their stored results. */
@@ -27,10 +23,9 @@ public final class XlsxRows implements RowSource {
     private static final int MAX_COLUMNS = 16_384;
     private static final int MAX_NUMBER_LENGTH = 400;
 
-    private final ZipFile zip;
+    private final OfficePackage zip;
     private final Limits limits;
     private final BiConsumer<String, String> warnings;
-    private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
     private final Deque<Sheet> sheets = new ArrayDeque<>();
     private final SharedStrings strings;
     private List<NumberStyle> styles = List.of();
@@ -39,7 +34,7 @@ public final class XlsxRows implements RowSource {
     /** Whether the writer left all formulas to be calculated on opening. XlsxWriter then stores 0 as their result. */
     private boolean uncalculated;
 
-    private @Nullable XlsxPart rows;
+    private @Nullable OfficePart rows;
     private String sheet = "";
     private long number;
 
@@ -59,15 +54,9 @@ public final class XlsxRows implements RowSource {
     public XlsxRows(FileChannel file, Limits limits, BiConsumer<String, String> warnings) throws IOException {
         this.limits = limits;
         this.warnings = warnings;
-        try {
-            this.zip = ZipFile.builder().setSeekableByteChannel(file).get();
-        } catch (IOException e) {
-            file.close();
-            throw new IOException("a truncated or damaged workbook (expected a ZIP directory at its end)", e);
-        }
+        this.zip = new OfficePackage(file, "workbook", limits);
         this.strings = new SharedStrings();
         try {
-            listParts();
             readWorkbook();
         } catch (IOException | XMLStreamException | RuntimeException e) {
             close();
@@ -75,24 +64,13 @@ public final class XlsxRows implements RowSource {
         }
     }
 
-    /** Checks the declared sizes, which {@link XlsxPart} enforces, so that a bomb is refused before it is expanded. */
-    private void listParts() throws IOException {
-        long total = 0;
-        for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-            entries.put(entry.getName().toLowerCase(Locale.ROOT), entry);
-            total = Math.addExact(total, Math.max(0, entry.getSize()));
-            limits.check(0, total);
-        }
-        if (entries.containsKey("xl/workbook.bin")) {
+    private void readWorkbook() throws IOException, XMLStreamException {
+        if (zip.has("xl/workbook.bin")) {
             throw new IOException("a binary .xlsb workbook (expected .xlsx; save it in that format or as CSV)");
         }
-    }
-
-    private void readWorkbook() throws IOException, XMLStreamException {
-        String main = entries.containsKey("_rels/.rels") ? relations("").get("officeDocument") : null;
-        main = main == null ? "xl/workbook.xml" : main;
-        Map<String, String> parts = relations(main);
-        XlsxPart book = open(main);
+        String main = zip.mainPart("xl/workbook.xml");
+        Map<String, String> parts = zip.relations(main);
+        OfficePart book = zip.open(main);
         for (String name = book.next(""); !name.isEmpty(); name = book.next("")) {
             if (name.equals("sheet")) {
                 String part = parts.getOrDefault("#" + book.attribute("id"), "");
@@ -107,41 +85,15 @@ public final class XlsxRows implements RowSource {
         }
         book.finish();
         String stylePart = parts.getOrDefault("styles", "xl/styles.xml");
-        if (entries.containsKey(stylePart)) {
-            try (XlsxPart part = open(stylePart)) {
+        if (zip.has(stylePart)) {
+            try (OfficePart part = zip.open(stylePart)) {
                 styles = NumberStyle.read(part);
             }
         }
         String stringPart = parts.getOrDefault("sharedStrings", "xl/sharedstrings.xml");
-        if (entries.containsKey(stringPart)) {
-            strings.load(open(stringPart), limits);
+        if (zip.has(stringPart)) {
+            strings.load(zip.open(stringPart), limits);
         }
-    }
-
-    /** Returns the parts that a part refers to, both by the last word of their type and by {@code #id}. */
-    private Map<String, String> relations(String source) throws IOException, XMLStreamException {
-        String folder = source.substring(0, source.lastIndexOf('/') + 1);
-        Map<String, String> parts = new HashMap<>();
-        try (XlsxPart part = open(folder + "_rels/" + source.substring(folder.length()) + ".rels")) {
-            while (part.find("Relationship", "")) {
-                String target = part.attribute("Target").toLowerCase(Locale.ROOT);
-                String name = target.startsWith("/") ? target.substring(1) : folder + target;
-                name = name.replaceFirst("(?<![^/])([^/]++/\\.)?\\./", "");
-                String type = part.attribute("Type");
-                parts.put(type.substring(type.lastIndexOf('/') + 1), name);
-                parts.put("#" + part.attribute("Id"), name);
-            }
-        }
-        return parts;
-    }
-
-    /** Opens each part at most once, so that the declared sizes bound the work. */
-    private XlsxPart open(String name) throws IOException, XMLStreamException {
-        ZipArchiveEntry entry = entries.remove(name);
-        if (entry == null) {
-            throw new IOException("a damaged workbook (no part " + name + ")");
-        }
-        return new XlsxPart(zip, entry, limits);
     }
 
     private static boolean isTrue(String value) {
@@ -166,7 +118,7 @@ public final class XlsxRows implements RowSource {
                     warnings.accept("a hidden sheet is read like the others", sheet);
                 }
                 // A hidden VBA module is listed as a sheet without a part.
-                rows = next.part().isEmpty() ? null : open(next.part());
+                rows = next.part().isEmpty() ? null : zip.open(next.part());
             }
             return row(rows);
         } catch (XMLStreamException | RuntimeException e) {
@@ -174,7 +126,7 @@ public final class XlsxRows implements RowSource {
         }
     }
 
-    private Row row(XlsxPart part) throws IOException, XMLStreamException {
+    private Row row(OfficePart part) throws IOException, XMLStreamException {
         number = part.attribute("r").isEmpty() ? number + 1 : Long.parseLong(part.attribute("r"));
         List<JsonNode> values = new ArrayList<>();
         long size = 0;
@@ -206,7 +158,7 @@ public final class XlsxRows implements RowSource {
         return column - 1;
     }
 
-    private JsonNode cell(XlsxPart part, String reference) throws IOException, XMLStreamException {
+    private JsonNode cell(OfficePart part, String reference) throws IOException, XMLStreamException {
         String type = part.attribute("t");
         int style = part.attribute("s").isEmpty() ? 0 : Integer.parseInt(part.attribute("s"));
         String value = null;

@@ -17,21 +17,24 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * Streams the elements of one XML part of a workbook. Namespaces are ignored, so that Transitional and Strict OOXML are
+ * Streams the elements of one XML part of an Office file. Namespaces are ignored, so that Transitional and Strict OOXML are
  * read alike. The parser never loads a DTD or an external entity.
  */
-final class XlsxPart extends CheckedInputStream {
+final class OfficePart extends CheckedInputStream {
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
     private final ZipArchiveEntry entry;
+    private final String kind;
     private final RowSource.Limits limits;
     private final XMLStreamReader xml;
     private long count;
     private long released;
 
-    XlsxPart(ZipFile zip, ZipArchiveEntry entry, RowSource.Limits limits) throws IOException, XMLStreamException {
+    OfficePart(ZipFile zip, ZipArchiveEntry entry, String kind, RowSource.Limits limits)
+            throws IOException, XMLStreamException {
         super(zip.getInputStream(entry), new CRC32());
         this.entry = entry;
+        this.kind = kind;
         this.limits = limits;
         XMLInputFactory factory = new InputFactoryImpl();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -62,14 +65,31 @@ final class XlsxPart extends CheckedInputStream {
         return !found.isEmpty();
     }
 
+    /** Advances to the end tag of the current element. */
+    void skipElement() throws XMLStreamException {
+        for (int depth = 1; depth > 0; ) {
+            int event = xml.next();
+            if (event == XMLStreamConstants.START_ELEMENT) {
+                depth++;
+            } else if (event == XMLStreamConstants.END_ELEMENT) {
+                depth--;
+            }
+        }
+    }
+
     /** Returns an attribute of the current element, or an empty string. */
     String attribute(String name) {
         return Objects.requireNonNullElse(xml.getAttributeValue(null, name), "");
     }
 
+    /** Reads the text of the current element as it is written. */
+    String literalText() throws XMLStreamException {
+        return xml.getElementText();
+    }
+
     /** Reads the text of the current element. Excel writes control characters as in {@code _x000D_}. */
     String text() throws XMLStreamException {
-        String text = xml.getElementText();
+        String text = literalText();
         return text.contains("_x")
                 ? ESCAPE.matcher(text)
                         .replaceAll(code ->
@@ -85,7 +105,7 @@ final class XlsxPart extends CheckedInputStream {
             if (child.equals("t")) {
                 text.append(text());
             } else if (child.equals("rPh")) {
-                find("", child);
+                skipElement();
             }
         }
         return text.toString();
@@ -102,7 +122,7 @@ final class XlsxPart extends CheckedInputStream {
         transferTo(OutputStream.nullOutputStream());
         close();
         if (getChecksum().getValue() != entry.getCrc()) {
-            throw new IOException("a damaged workbook (wrong checksum of " + entry.getName() + ")");
+            throw new IOException("a damaged " + kind + " (wrong checksum of " + entry.getName() + ")");
         }
     }
 
@@ -111,7 +131,7 @@ final class XlsxPart extends CheckedInputStream {
         int read = super.read(into, from, length);
         count += Math.max(0, read);
         if (count > entry.getSize()) {
-            throw new IOException("a damaged workbook (" + entry.getName() + " is larger than declared)");
+            throw new IOException("a damaged " + kind + " (" + entry.getName() + " is larger than declared)");
         }
         limits.checkRow(count - released);
         return read;
