@@ -5,8 +5,10 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.markup.LostArticles;
 import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -35,6 +37,17 @@ public final class WebPage {
     /** {@return the metadata that the page declares} */
     public PageMetadata metadata() {
         return metadata;
+    }
+
+    /**
+     * Checks whether the page seems to hold many articles, most of which cleaning removes. Such a page should be split
+     * before it is cleaned.
+     *
+     * @param removed tests the index of a paragraph, as {@code CleanedArticle.isRemoved} does
+     * @return true if most of the prose is removed although it is in many similar blocks
+     */
+    public boolean losesArticles(IntPredicate removed) {
+        return LostArticles.in(tree, removed);
     }
 
     PageTree tree() {

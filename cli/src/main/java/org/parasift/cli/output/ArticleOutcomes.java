@@ -8,6 +8,9 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.io.document.Document;
+import org.parasift.io.internal.read.InputFiles;
+import org.parasift.train.io.Notices;
 
 /** Counts the articles that lose most of their text or are in an unsupported language, so that none is lost silently. Thread-safe. */
 public final class ArticleOutcomes {
@@ -35,8 +38,14 @@ public final class ArticleOutcomes {
         }
     }
 
+    private static final String MANY_ARTICLES =
+            "the page seems to hold many articles, but was read as one and lost most of"
+                    + " its text; save one article per file or table row, or use a supported press export (Factiva, Nexis or"
+                    + " Europresse as HTML, Nexis Uni as Word, ProQuest as text)";
+
     private final double least;
     private final UncheckedTopics unchecked = new UncheckedTopics();
+    private final Notices unsplit = new Notices();
     private long emptied;
     private long mostlyDropped;
     private long offTopic;
@@ -84,6 +93,19 @@ public final class ArticleOutcomes {
         offTopicDropped += dropped ? 1 : 0;
         offTopicEmptied += dropped && article.outcome() == org.parasift.classify.Outcome.EMPTIED ? 1 : 0;
         offTopic += dropped || article.topic().orElse(Topic.NOT_CHECKED).status() == Topic.Status.OFF_TOPIC ? 1 : 0;
+    }
+
+    /** Notes a web page that loses many articles because it is read as one. Call it in input order. */
+    public synchronized void checkPage(Document.Text text, CleanedArticle result) {
+        Document.Origin origin = text.origin();
+        if (origin.page()
+                .filter(page -> page.article().equals(result.original()) && page.losesArticles(result::isRemoved))
+                .isPresent()) {
+            String file = InputFiles.shown(origin.file());
+            unsplit.add(
+                    MANY_ARTICLES,
+                    text.id().equals(InputFiles.id(origin.file())) ? file : file + " (" + text.id() + ")");
+        }
     }
 
     private void countTemplates(CleanedArticle article) {
@@ -190,6 +212,7 @@ public final class ArticleOutcomes {
     /** Reports the losses, given the number of emptied articles that no other message counts. */
     private void tellLosses(Console console, long empty) {
         tellLanguages(console);
+        unsplit.lines().forEach(console::complain);
         if (errorPages > 0) {
             console.complain("removed " + Figures.count(errorPages, "error, bot-check or region-block page"));
         }

@@ -44,6 +44,9 @@ record CleaningTally(
             return;
         }
         CleanedArticle result = cleaned.result();
+        if (result != null) {
+            outcomes.checkPage(text, result);
+        }
         if (rejects != null && result == null) {
             rejects.skip(text);
         } else if (rejects != null && result != null) {
