@@ -11,7 +11,7 @@ from pathlib import Path
 SMALL_INPUT = 32 << 20
 QUICK_COMPILER = "-XX:TieredStopAtLevel=1"
 
-_COMPRESSED = (".gz", ".tgz", ".bz2", ".xz", ".zst", ".br", ".zip", ".xlsx", ".parquet")
+_COMPRESSED = (".gz", ".tgz", ".bz2", ".xz", ".zst", ".br", ".zip", ".xlsx", ".docx", ".parquet")
 _COMPRESSION_RATIO = 4
 _BYTES_PER_FILE = 2048  # the cost of opening it
 _OPTIONS_WITHOUT_INPUT = ("-o", "--output", "--out-dir", "-m", "--model", "--removed", "--report")

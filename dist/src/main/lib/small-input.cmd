@@ -39,7 +39,7 @@ rem Sizes are capped at the limit, because arithmetic has 32 bits.
 for %TREE% %%F in (%FILES%) do (
     set "BYTES=%%~zF"
     if %%~zF geq %LIMIT% set "BYTES=%LIMIT%"
-    for %%X in (.gz .tgz .bz2 .xz .zst .br .zip .xlsx .parquet) do if /i "%%~xF"=="%%X" set /a BYTES*=4
+    for %%X in (.gz .tgz .bz2 .xz .zst .br .zip .xlsx .docx .parquet) do if /i "%%~xF"=="%%X" set /a BYTES*=4
     set /a TOTAL+=BYTES+2048
     if !TOTAL! geq %LIMIT% exit /b
 )

@@ -155,7 +155,7 @@ has_small_input() {
     # Standard input is passed on, because /dev/stdin may be among the files. At 2 KB each, 16,384 files reach the limit.
     {
         find -H "$@" ! -type d | head -n 16384 | sed 's|^/dev/stdin$|/dev/fd/3|' | tr '\n' '\000' | xargs -0 ls -Llnd |
-            awk '/^-/ { total += 2048 + $5 * (tolower($0) ~ /\.(t?gz|bz2|xz|zst|br|zip|xlsx|parquet)$/ ? 4 : 1) }
+            awk '/^-/ { total += 2048 + $5 * (tolower($0) ~ /\.(t?gz|bz2|xz|zst|br|zip|xlsx|docx|parquet)$/ ? 4 : 1) }
                  /^p/ { total += 2 ^ 30 }
                  END { exit !(total > 0 && total < 32 * 1024 * 1024) }'
     } 2>/dev/null 3<&0

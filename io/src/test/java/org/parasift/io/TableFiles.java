@@ -96,6 +96,10 @@ final class TableFiles {
                 "<workbook xmlns='http://purl.oclc.org/ooxml/spreadsheetml/main'"
                         + " xmlns:r='http://purl.oclc.org/ooxml/officeDocument/relationships'>" + settings + "<sheets>"
                         + list + "</sheets></workbook>");
+        return zip(parts);
+    }
+
+    static byte[] zip(Map<String, String> parts) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(file)) {
             for (Map.Entry<String, String> part : parts.entrySet()) {

@@ -19,7 +19,7 @@ public class ReadingOptions implements Serializable {
             names = "--from",
             paramLabel = "FORMAT",
             description = "Input format: text, lines (one text per line), csv, tsv, jsonl (any JSON), xlsx, parquet,"
-                    + " html, xml (including feeds), mhtml or warc (including ARC and WET). Default: detected from"
+                    + " docx, html, xml (including feeds), mhtml or warc (including ARC and WET). Default: detected from"
                     + " the content and file name.")
     private @Nullable Format from;
 

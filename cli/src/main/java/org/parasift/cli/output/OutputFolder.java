@@ -52,7 +52,7 @@ public final class OutputFolder implements AutoCloseable {
     public String name(Document document) {
         String where = document instanceof Document.Text text ? text.origin().folder() : "";
         StringBuilder name = new StringBuilder();
-        String id = document.id();
+        String id = document instanceof Document.Text text ? idInFolder(text) : document.id();
         // An id may be a URL, so characters that are invalid in file names are replaced.
         id.codePoints()
                 .limit(LONGEST)
@@ -71,6 +71,16 @@ public final class OutputFolder implements AutoCloseable {
                 document instanceof org.parasift.cli.documents.Document.Text text
                         ? text.toIo()
                         : new Document.Failed(document.id(), ""));
+    }
+
+    /** The id of an article from a press export starts with its folder, which the file name need not repeat. */
+    private static String idInFolder(Document.Text text) {
+        String folder = text.origin().folder();
+        return switch (text.origin().format()) {
+            case TEXT, HTML, MHTML, DOCX ->
+                text.id().startsWith(folder) ? text.id().substring(folder.length()) : text.id();
+            default -> text.id();
+        };
     }
 
     /** Returns whether a character stays in a file name. Marks and joiners distinguish words in Hindi, Thai and Persian. */

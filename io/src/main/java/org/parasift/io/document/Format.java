@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** An input format. A compression suffix after the format's suffix is ignored. */
 public enum Format {
-    /** Plain text or Markdown: one article, or several in a Nexis or Factiva export. */
+    /** Plain text or Markdown: one article, or several in a Nexis, Factiva or ProQuest export. */
     TEXT(true, ".txt", ".text", ".md", ".markdown"),
     /** A table separated by commas, semicolons or bars. Each row is an article or a paragraph. */
     CSV(false, ".csv"),
@@ -17,7 +17,7 @@ public enum Format {
     LINES(false),
     /** JSON objects: one per line, pretty-printed, or nested in arrays and objects. */
     JSONL(true, ".jsonl", ".ndjson", ".jl", ".json"),
-    /** An HTML page or fragment. */
+    /** An HTML page or fragment, or the articles of a Factiva, Nexis or Europresse export. */
     HTML(true, ".html", ".htm", ".xhtml", ".xht"),
     /** A web crawl: the pages of a WARC or ARC file, or the texts of a WET file. */
     WARC(true, ".warc", ".wet", ".arc"),
@@ -28,7 +28,9 @@ public enum Format {
     /** An Excel workbook; every sheet with a text column is a table. */
     XLSX(false, ".xlsx", ".xlsm"),
     /** A Parquet table. */
-    PARQUET(true, ".parquet");
+    PARQUET(true, ".parquet"),
+    /** A Word file: one article, or several in a Nexis Uni export. */
+    DOCX(true, ".docx", ".docm");
 
     private static final List<String> COMPRESSED = List.of(".gz", ".zst", ".xz", ".br");
 

@@ -22,7 +22,7 @@ public final class UnsupportedFormat {
             PK\003\004|epub+zip|an EPUB book|text; extract its HTML pages with unzip
             PK\003\004||a ZIP archive|text; extract it with unzip and pass the folder
             PK\005\006||an empty ZIP archive|text
-            \320\317\021\340||an Office file (.xls, .doc)|text; save a workbook as CSV, a document as text
+            \320\317\021\340||an Office file (.xls, .doc)|text; save a workbook as CSV, a document as .docx or text
             {\\rtf||an RTF document|text; save it as plain text
             From |~Subject: |a mailbox|text; save its messages as separate .eml files
             |ustar|a tar archive|text; extract it with tar -xf and pass the folder

@@ -85,7 +85,8 @@ final class RejectsFolder implements Closeable {
 
     private static boolean isCopiedWhole(Document.Text text) {
         Format input = text.origin().format();
-        return (input == Format.HTML || input == Format.MHTML) && Files.isRegularFile(source(text));
+        boolean exported = !text.origin().rows().isEmpty(); // the other articles of a press export may be kept
+        return (input == Format.HTML || input == Format.MHTML) && !exported && Files.isRegularFile(source(text));
     }
 
     private String name(Document.Text text) {

@@ -65,7 +65,7 @@ public final class SingleOutputOption {
         CommandSpec command = Objects.requireNonNull(verb);
         return command.commandLine().getParseResult().hasMatchedOption("--to")
                 ? chosen
-                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|ODS|PARQUET"))
+                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|DOC[XM]|ODS|PARQUET"))
                         .orElse(chosen);
     }
 

@@ -79,8 +79,14 @@ public final class EmbeddedHtml {
         }
         List<String> pages = new ArrayList<>();
         int start = 0;
-        for (Matcher end = NEXT_PAGE.matcher(html); end.find(); start = end.end()) {
-            pages.add(html.substring(start, end.end()));
+        Matcher end = NEXT_PAGE.matcher(html);
+        // The pattern is tried only at end tags; a search would try it at every character.
+        for (int at = html.indexOf("</"); at >= 0; at = html.indexOf("</", at + 1)) {
+            if (html.regionMatches(true, at, "</html", 0, 6)
+                    && end.region(at, html.length()).lookingAt()) {
+                pages.add(html.substring(start, end.end()));
+                start = end.end();
+            }
         }
         pages.add(html.substring(start));
         return pages;

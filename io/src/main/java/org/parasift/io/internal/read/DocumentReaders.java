@@ -52,7 +52,7 @@ public final class DocumentReaders {
         Function<DataReader, Records> records =
                 reader -> new Records(reader.withBlankRows(options.blankRows()), name, partition, format, options);
         return switch (format) {
-            case TEXT, HTML, XML, MHTML -> new FileArticles(in, name, format, options);
+            case TEXT, HTML, XML, MHTML, DOCX -> new FileArticles(in, source, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
             case CSV, TSV -> records.apply(new TableReader(in, how, stalled));
             case JSONL ->

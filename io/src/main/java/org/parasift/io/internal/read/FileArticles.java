@@ -11,32 +11,39 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.binary.WordFile;
+import org.parasift.io.internal.binary.WordParagraph;
 import org.parasift.io.internal.markup.EmbeddedHtml;
 import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.io.internal.markup.XmlText;
+import org.parasift.io.internal.press.PressArticle;
+import org.parasift.io.internal.press.PressExports;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
 
-/** Reads a plain-text, XML, HTML or MIME file into memory and splits it into articles. */
+/** Reads a plain-text, XML, HTML, MIME or Word file into memory and splits it into articles. */
 final class FileArticles extends DocumentReader {
     private static final int SHARED_COLUMNS = 100;
 
     private final InputStream in;
+    private final String folder;
     private final Format format;
     private final Deque<Document> documents = new ArrayDeque<>();
     private boolean done;
 
-    FileArticles(InputStream in, String name, Format format, ReadOptions options) {
-        super(in, name, options, new Notices());
+    FileArticles(InputStream in, FolderFiles.Source source, Format format, ReadOptions options) {
+        super(in, source.name(), options, new Notices());
         this.in = in;
+        this.folder = source.folder();
         this.format = format;
     }
 
@@ -44,12 +51,12 @@ final class FileArticles extends DocumentReader {
     public @Nullable Document next() throws IOException {
         if (!done) {
             done = true;
-            byte[] bytes = readAll(in, options);
             switch (format) {
-                case XML -> readXml(bytes);
-                case HTML -> readHtml(bytes);
-                case MHTML -> readMessage(bytes);
-                default -> readText(bytes);
+                case XML -> readXml(readAll(in, options));
+                case HTML -> readHtml(readAll(in, options));
+                case MHTML -> readMessage(readAll(in, options));
+                case DOCX -> readWord();
+                default -> readText(readAll(in, options));
             }
         }
         return documents.poll();
@@ -117,28 +124,71 @@ final class FileArticles extends DocumentReader {
     }
 
     private void addPage(String id, String html) {
-        documents.add(Document.ofPage(
-                id, html, options.whole(), InputFiles.shown(name), origin(format), notices, options.markdown()));
+        List<PressArticle> articles = PressExports.inHtml(html);
+        if (articles.isEmpty()) {
+            documents.add(Document.ofPage(
+                    id, html, options.whole(), InputFiles.shown(name), origin(format), notices, options.markdown()));
+        } else {
+            articles.forEach(this::addExported);
+        }
+    }
+
+    private void readWord() throws IOException {
+        Set<String> warnings = new TreeSet<>();
+        List<WordParagraph> paragraphs =
+                WordFile.read(in, options.largestRecord(), options.largestRatio(), warnings::add);
+        warnings.forEach(warning -> notices.add(warning, InputFiles.shown(name)));
+        List<PressArticle> articles = PressExports.inWord(paragraphs);
+        if (!articles.isEmpty()) {
+            articles.forEach(this::addExported);
+        } else if (PressExports.isResultList(paragraphs)) {
+            notices.skip("a list of search results", "", InputFiles.shown(name));
+        } else {
+            add(InputFiles.id(name), WordParagraph.join(paragraphs), origin(format));
+        }
+    }
+
+    /** Adds an article of an HTML or Word export. Databases name all downloads alike, so its id has the folder and suffix. */
+    private void addExported(PressArticle article) {
+        int number = documents.size() + 1;
+        String id = folder + InputFiles.fileName(name) + ":" + number;
+        Document.Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
+        if (options.markdown() && !article.html().isEmpty()) {
+            origin = origin.withStructureIn(id, article.html(), article.text());
+        }
+        String where = InputFiles.shown(name) + ": article " + number;
+        documents.add(
+                options.emptyRows() && article.text().isBlank()
+                        ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)
+                        : Document.of(id, article.text(), options.whole(), where, origin));
     }
 
     private void readText(byte[] bytes) {
         String text = decode(bytes, InputFiles.shown(name));
         String encoding = decoder.isUtf8() ? "" : encoding(bytes, text);
         boolean verbatim = options.whole() || options.format().isPresent() || FormatDetector.isMarkdown(name);
-        List<String> pieces = options.whole() ? List.of(text) : PressExport.split(text);
+        List<PressArticle> articles = options.whole() ? List.of() : PressExports.inText(text);
+        List<String> pieces = articles.isEmpty()
+                ? List.of(text)
+                : articles.stream().map(PressArticle::text).toList();
         for (int i = 0; i < pieces.size(); i++) {
-            String id = id(i, pieces.size());
+            String id = (articles.isEmpty() ? "" : folder) + id(i, pieces.size());
             String piece = pieces.get(i);
             boolean mark = decoder.byteOrderMark() && i == 0;
             Document.Origin origin = new Document.Origin(name, "", format, mark, encoding, Optional.empty());
             String plain = verbatim ? piece : EmbeddedHtml.inText(piece);
             if (!plain.equals(piece)) {
                 notices.add("HTML converted to text (--from text keeps it)", InputFiles.shown(name));
+            }
+            if (!plain.equals(piece) || !articles.isEmpty()) {
+                Map<String, String> columns = articles.isEmpty()
+                        ? new LinkedHashMap<>(Map.of("id", id))
+                        : articles.get(i).columns(id);
+                columns.put("text", plain);
                 byte[] source = ((mark ? "\uFEFF" : "") + piece)
                         .getBytes(encoding.isEmpty() ? StandardCharsets.UTF_8 : Charset.forName(encoding));
-                TableRow row = TableRow.of(new TreeMap<>(Map.of("id", id, "text", plain)));
-                origin = origin.withRows(
-                        List.of(row.withSource(new String(source, StandardCharsets.ISO_8859_1))), List.of());
+                TableRow row = TableRow.of(columns).withSource(new String(source, StandardCharsets.ISO_8859_1));
+                origin = origin.withRows(List.of(row), List.of());
             }
             add(id, plain, origin);
             // Only the first piece has a byte order mark.

@@ -27,6 +27,7 @@ import org.parasift.train.io.Notices;
  */
 public final class FolderFiles extends SimpleFileVisitor<Path> {
     private static final String BY_NAME = "; pass such files by name to read them";
+    private static final String OFFICE_LOCK_PREFIX = "~$";
     private static final String MAC_ARCHIVE_FOLDER = "__MACOSX";
     private static final Set<String> NO_ARTICLES =
             Set.of("labels.csv", "Thumbs.db", "desktop.ini", "_SUCCESS", "_metadata", "_common_metadata");
@@ -116,6 +117,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     /** Returns whether a file with this name is ignored in every format. */
     public static boolean isIgnored(String name) {
         return isIgnoredFolder(name)
+                || name.startsWith(OFFICE_LOCK_PREFIX)
                 || NO_ARTICLES.contains(name)
                 || COMMIT_MARKER.matcher(name).matches()
                 || ABOUT_THE_FOLDER.matcher(name).matches();

@@ -39,6 +39,7 @@ final class FormatDetector {
     private static final Pattern XML = Pattern.compile(
             "(?s)<(!DOCTYPE\\s+[a-zA-Z_]|[a-zA-Z_][\\w.:-]*(\\s+[\\w.:-]+\\s*=\\s*(\"[^\"]*\"|'[^']*'))*\\s*>).*");
 
+    private static final Pattern OFFICE_PART = Pattern.compile("word/|xl/");
     private static final Pattern ARC = Pattern.compile("filedesc:\\S* \\S+ \\d{8,14} .*");
     private static final Pattern MESSAGE_FIELD = Pattern.compile("[A-Za-z][A-Za-z0-9-]*:( .*)?");
     private static final Pattern MESSAGE_TYPE = Pattern.compile("(?im)^content-type:\\s*(multipart|text)/");
@@ -53,6 +54,9 @@ final class FormatDetector {
 
     /** The formats of the suffixes that delimited tables have. */
     private static final Set<Format> DELIMITED = Set.of(Format.CSV, Format.TSV, Format.TEXT);
+
+    /** The formats that a suffix alone does not select. */
+    private static final Set<Format> BINARY = Set.of(Format.XLSX, Format.PARQUET, Format.DOCX);
 
     private static final Set<String> TEXT_COLUMNS = Set.of("text", "body", "content", "maintext", "articletext");
 
@@ -71,6 +75,9 @@ final class FormatDetector {
         if (DataReaders.beginsParquet(head)) {
             return Format.PARQUET;
         }
+        if (isWord(head, options.format().or(() -> Format.of(name)))) {
+            return Format.DOCX;
+        }
         if (DataReaders.beginsXlsx(head)) {
             return Format.XLSX;
         }
@@ -78,7 +85,7 @@ final class FormatDetector {
         if (options.format().isPresent()) {
             return options.format().get();
         }
-        Optional<Format> named = Format.of(name).filter(format -> format != Format.XLSX && format != Format.PARQUET);
+        Optional<Format> named = Format.of(name).filter(format -> !BINARY.contains(format));
         String start = start(head);
         boolean mayBeTable = !isMarkdown(name) && named.map(DELIMITED::contains).orElse(true);
         if (mayBeTable && isNumbered(options) && !DataReaders.beginsJson(start)) {
@@ -102,6 +109,15 @@ final class FormatDetector {
         }
         boolean json = start.startsWith("{") || start.startsWith("[");
         return likely == Format.JSONL && !json ? knownTable(start, options).orElse(likely) : likely;
+    }
+
+    /** Word and Excel files can embed each other, so the first part decides, or the name if a thumbnail fills the head. */
+    private static boolean isWord(byte[] head, Optional<Format> named) {
+        if (!EncodedInput.begins(head, 'P', 'K', 3, 4)) {
+            return false;
+        }
+        Matcher part = OFFICE_PART.matcher(new String(head, StandardCharsets.ISO_8859_1));
+        return part.find() ? part.group().equals("word/") : named.equals(Optional.of(Format.DOCX));
     }
 
     private static boolean isNumbered(ReadOptions options) {

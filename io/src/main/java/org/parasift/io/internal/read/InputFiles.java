@@ -21,7 +21,11 @@ public final class InputFiles {
 
     /** Returns the id of a file's record: its name without folders and suffixes. */
     public static String id(String name) {
-        return Format.withoutSuffix(name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1));
+        return Format.withoutSuffix(fileName(name));
+    }
+
+    static String fileName(String name) {
+        return name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1);
     }
 
     public static InputStream open(String name, InputStream standardInput) throws IOException {

@@ -3,6 +3,7 @@ package org.parasift.io.internal.write;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -63,7 +64,10 @@ public final class RemovedRecord {
                 .filter(json -> json.text().isEmpty()
                         || EarlierResult.in(json).filter(EarlierResult::foreign).isPresent())
                 .isPresent();
-        if (asJson || plain) {
+        // The row of a text export only adds fields, so the spans are enough.
+        boolean unconverted =
+                plain && !origin.rows().isEmpty() && Arrays.equals(source(origin.rows()), plainSource(text));
+        if ((asJson || plain) && !unconverted) {
             byte[] source = verbatim ? source(text) : source(origin.rows());
             putUnless("", line, "source", Base64.getEncoder().encodeToString(source));
         }
@@ -134,10 +138,15 @@ public final class RemovedRecord {
     static byte[] source(Document.Text text) {
         Document.Origin origin = text.origin();
         byte[] rows = source(origin.rows());
-        String plain = (origin.byteOrderMark() ? "\uFEFF" : "") + text.article().text();
         return rows.length > 0
                 ? rows
-                : origin.json().map(JsonObject::original).orElse(plain).getBytes(charset(text));
+                : origin.json()
+                        .map(json -> json.original().getBytes(charset(text)))
+                        .orElseGet(() -> plainSource(text));
+    }
+
+    private static byte[] plainSource(Document.Text text) {
+        return ((text.origin().byteOrderMark() ? "\uFEFF" : "") + text.article().text()).getBytes(charset(text));
     }
 
     static Charset charset(Document.Text text) {

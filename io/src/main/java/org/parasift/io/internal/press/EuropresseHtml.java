@@ -1,0 +1,91 @@
+package org.parasift.io.internal.press;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.Node;
+import org.jsoup.nodes.TextNode;
+import org.jsoup.select.Elements;
+
+/** Reads Europresse's HTML. An article is an {@code <article>} with a header and a footer, or a table cell in older files. */
+final class EuropresseHtml {
+    private static final String SOURCE = "DocPublicationName";
+    private static final List<String> TITLES = List.of(".titreArticleVisu", ".titreArticle", ".grandTitre");
+
+    /** The header's fields, the licence, the list of other editions, and labels such as "Note(s) :". */
+    private static final String NOT_BODY =
+            "." + SOURCE + ", .DocHeader, .titreArticleVisu, .docAuthors, article > footer,"
+                    + " .Doc-LegalInfo, .Doc-SourceText, #divPubliC, [class^=apd-], .source-name-APD, aside b:matches(:$)";
+
+    private static final Pattern ISSUE_NUMBER = Pattern.compile("(?i), (?:no\\.?|n°|vol\\.) ?\\S*\\d.*");
+    private static final Pattern COPYRIGHT = Pattern.compile("\\s*© \\d{4}");
+
+    private EuropresseHtml() {}
+
+    static List<PressArticle> articles(String html) {
+        if (!html.contains(SOURCE)) {
+            return List.of();
+        }
+        Element page = ExportHtml.parse(html);
+        Elements sources = page.getElementsByClass(SOURCE);
+        if (sources.isEmpty()) {
+            return List.of();
+        }
+        List<Element> articles = page.select(":is(article, #docContain):has(." + SOURCE + ", .DocText)");
+        if (articles.isEmpty()) {
+            articles = sources.stream()
+                    .flatMap(source -> Stream.ofNullable(source.closest("td")))
+                    .distinct()
+                    .toList();
+        }
+        // An unclosed tag puts the later articles inside an earlier one.
+        articles.forEach(page::appendChild);
+        return articles.stream()
+                .filter(Element::hasText)
+                .map(EuropresseHtml::read)
+                .toList();
+    }
+
+    private static PressArticle read(Element article) {
+        String title = TITLES.stream()
+                .map(query -> article.select(query).text())
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
+        String source = article.getElementsByClass(SOURCE).stream()
+                .filter(Element::hasText)
+                .findFirst()
+                .map(ExportHtml::firstLine)
+                .orElse("");
+        Citation citation = new Citation(
+                title,
+                ISSUE_NUMBER.matcher(source).replaceFirst(""),
+                article.select(".DocHeader").text());
+
+        article.select(NOT_BODY).remove();
+        article.select("> header").forEach(EuropresseHtml::keepOnlyLead);
+        if (article.nameIs("td")) {
+            removeLicence(article);
+        }
+        return citation.withHtml(article.childNodes());
+    }
+
+    private static void keepOnlyLead(Element header) {
+        List<Element> lead = header.select("p, .rdp__subtitle").stream()
+                .filter(block -> block.hasClass("rdp__subtitle") || ExportLines.isSentence(block.text()))
+                .toList();
+        header.empty().appendChildren(lead);
+    }
+
+    /** Removes the last copyright line and the certificate below it, which have no markup of their own in a cell. */
+    private static void removeLicence(Element cell) {
+        List<TextNode> texts = cell.nodeStream(TextNode.class).toList();
+        for (int i = texts.size() - 1; i >= 0; i--) {
+            if (COPYRIGHT.matcher(texts.get(i).text()).lookingAt()) {
+                texts.subList(i, texts.size()).forEach(Node::remove);
+                return;
+            }
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package org.parasift.io.internal.press;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jsoup.nodes.Element;
+import org.jsoup.select.Elements;
+
+/**
+ * Reads Factiva's HTML. An article is a {@code <div class="article enArticle">}, named after its language. It holds
+ * either a header and paragraphs, or a table with one row per field if it was saved with its indexing.
+ */
+final class FactivaHtml {
+    private static final String PARAGRAPH = "articleParagraph";
+    private static final String ARTICLE = "div.article[class~=\\b[a-zA-Z-]{2,5}Article\\b]";
+    private static final String HEADLINE = "#hd, [class~=\\b[a-zA-Z-]{2,5}Headline\\b]";
+
+    /** The lead paragraphs, the other paragraphs, corrections and captions. */
+    private static final Set<String> PROSE_CODES = Set.of("LP", "TD", "CX", "ART");
+
+    private static final Pattern ACCESSION_NUMBER = Pattern.compile(ExportLines.ACCESSION_NUMBER);
+
+    /** A list of index terms, or an identifier. */
+    private static final Pattern CODES = Pattern.compile(" \\| |^\\p{Graph}+$");
+
+    private static final int MAX_NAME_LENGTH = 80;
+
+    private FactivaHtml() {}
+
+    static List<PressArticle> articles(String html) {
+        if (!html.contains(PARAGRAPH)) {
+            return List.of();
+        }
+        Element page = ExportHtml.parse(html);
+        Elements articles = page.select(ARTICLE);
+        if (!isExport(page, articles)) {
+            return List.of();
+        }
+        // An unclosed tag puts the later articles inside an earlier one.
+        articles.forEach(page::appendChild);
+        return articles.stream()
+                .map(article -> article.selectFirst("td.index") == null ? plain(article) : indexed(article))
+                .toList();
+    }
+
+    /** Excludes a site that has the same class names, and a page into which an article was pasted. */
+    private static boolean isExport(Element page, Elements articles) {
+        boolean fromFactiva = articles.stream()
+                .anyMatch(article -> article.selectFirst("#hd, td.index") != null
+                        || ACCESSION_NUMBER.matcher(article.text()).find());
+        return fromFactiva
+                && (articles.size() > 1
+                        || page.selectFirst("#contentLeft") != null
+                        || 2 * articles.text().length() > page.text().length());
+    }
+
+    private static PressArticle plain(Element article) {
+        article.select("> :has(#hd):has(." + PARAGRAPH + ")").unwrap();
+        List<Element> blocks =
+                article.children().stream().filter(Element::hasText).toList();
+        int headline = ExportLines.find(blocks, 0, block -> block.selectFirst(HEADLINE) != null);
+        int header = headline == blocks.size() ? 0 : headline + 1;
+        int start = ExportLines.find(blocks, header, FactivaHtml::isBody);
+        List<String> lines =
+                blocks.subList(header, start).stream().map(Element::text).toList();
+        Citation citation = FactivaHeader.below(title(article), lines);
+        if (start == blocks.size()) {
+            return citation.withText("");
+        }
+        removeClosingFields(blocks);
+        return citation.withHtml(
+                article.childNodes().subList(blocks.get(start).siblingIndex(), article.childNodeSize()));
+    }
+
+    /** Paragraphs without a class follow the body: captions and notes, then the publisher and the accession number. */
+    private static void removeClosingFields(List<Element> blocks) {
+        for (int i = blocks.size() - 1; !isBody(blocks.get(i)); i--) {
+            String text = blocks.get(i).text();
+            boolean note = text.length() > MAX_NAME_LENGTH || (i < blocks.size() - 2 && ExportLines.isSentence(text));
+            if (blocks.get(i).nameIs("p") && (!note || CODES.matcher(text).find())) {
+                blocks.get(i).empty();
+            }
+        }
+    }
+
+    private static boolean isBody(Element block) {
+        return block.selectFirst("pre, ." + PARAGRAPH) != null;
+    }
+
+    private static PressArticle indexed(Element article) {
+        Map<String, String> fields = new HashMap<>();
+        List<Element> body = new ArrayList<>();
+        for (Element code : article.select("td.index")) {
+            Element value = code.nextElementSibling();
+            if (value != null && (PROSE_CODES.contains(code.text()) || isBody(value))) {
+                body.add(value.tagName("div"));
+            } else if (value != null) {
+                fields.putIfAbsent(code.text(), value.text());
+            }
+        }
+        return new Citation(fields.getOrDefault("HD", ""), fields.getOrDefault("SN", ""), fields.getOrDefault("PD", ""))
+                .withHtml(body);
+    }
+
+    /** Returns the headline without its number in the results, as in "12) Talks resume". */
+    private static String title(Element article) {
+        Element headline = article.selectFirst(HEADLINE);
+        if (headline == null) {
+            return "";
+        }
+        return headline.selectFirst(".counted") == null
+                ? headline.text()
+                : headline.text().replaceFirst("^\\d+\\) ", "");
+    }
+}

@@ -1,0 +1,158 @@
+package org.parasift.io.internal.press;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jsoup.nodes.Element;
+
+/**
+ * Reads Nexis's HTML. An article is a sequence of blocks: a counter, the source, the date, the headline, fields, the
+ * body, more fields and the copyright. Class names are numbered anew in each file, so they show only which blocks are
+ * formatted alike.
+ */
+final class NexisHtml {
+    private static final Pattern COMMENT = Pattern.compile("<DOCFULL>\\s*+-->");
+
+    /** Precedes each article too, and remains if a program removes the comments. */
+    private static final Pattern ANCHOR = Pattern.compile("(?i)<a\\s++name=[\"']?DOC_ID_\\d+_\\d+[^<>]*+>");
+
+    private static final int MAX_TITLE_LENGTH = 1000;
+    private static final int MAX_COPYRIGHT_LENGTH = 500;
+
+    private final List<Element> blocks;
+    private final List<String> lines;
+    private final String labelClass;
+
+    private NexisHtml(String html) {
+        int end = html.indexOf("</DOCFULL>");
+        Element article = ExportHtml.parse(end < 0 ? html : html.substring(0, end));
+        article.textNodes().stream().filter(loose -> !loose.isBlank()).forEach(loose -> loose.wrap("<div>"));
+        blocks = article.children().stream()
+                .filter(block -> !block.text().isEmpty())
+                .toList();
+        lines = blocks.stream().map(Element::text).toList();
+        labelClass = labelClass(blocks);
+    }
+
+    static List<PressArticle> articles(String html) {
+        boolean commented = html.contains("<DOCFULL>");
+        if (!commented && !html.contains("DOC_ID_")) {
+            return List.of();
+        }
+        return Stream.of((commented ? COMMENT : ANCHOR).split(html, -1))
+                .skip(1) // the cover page and the list of results
+                .map(NexisHtml::new)
+                .filter(article -> !article.blocks.isEmpty())
+                .map(NexisHtml::read)
+                .toList();
+    }
+
+    /** Returns the most frequent class of labels. A headline or body that starts with "CAIRO:" has another. */
+    private static String labelClass(List<Element> blocks) {
+        Map<String, Integer> counts = new HashMap<>();
+        String best = "";
+        for (Element block : blocks) {
+            Optional<String> name = label(block).map(Element::className);
+            if (name.isPresent() && counts.merge(name.get(), 1, Integer::sum) >= counts.getOrDefault(best, 0)) {
+                best = name.get();
+            }
+        }
+        return best;
+    }
+
+    private static Optional<Element> label(Element block) {
+        return block.select("span, b").stream()
+                .filter(span -> !span.text().isEmpty())
+                .findFirst()
+                .filter(span ->
+                        ExportLines.value(span.text()).isEmpty() && block.text().startsWith(span.text()));
+    }
+
+    private PressArticle read() {
+        int source = ExportLines.find(
+                lines, ExportLines.isCounter(lines.get(0)) ? 1 : 0, line -> !ExportLines.isCopyright(line));
+        int start = mastheadEnd(source);
+        if (start == blocks.size()) {
+            return Citation.NONE.withHtml(blocks); // such as a notice in place of an article
+        }
+        int date = ExportLines.find(lines, source + 1, PressDate::hasYear);
+        int end = start < blocks.size() - 1 && endsWithCopyright() ? blocks.size() - 1 : blocks.size();
+        Optional<String> title = title(start, end);
+        return new Citation(title.orElse(""), lines.get(source), date < start ? dateIn(blocks.get(date)) : "")
+                .withHtml(body(blocks.subList(title.isPresent() ? start + 1 : start, end)));
+    }
+
+    /** Returns the end of the centred blocks with the source, date and edition. */
+    private int mastheadEnd(int source) {
+        int end = ExportLines.find(blocks, source + 1, block -> isField(block) || !isFormattedLikeFirst(block));
+        boolean centred = end < blocks.size() && !isFormattedLikeFirst(blocks.get(end));
+        if (centred && end > source + 1) {
+            return end;
+        }
+        return Math.min(blocks.size(), source + (PressDate.isDateLine(ExportLines.at(lines, source + 1)) ? 2 : 1));
+    }
+
+    private boolean isFormattedLikeFirst(Element block) {
+        return block.select("p").attr("class").equals(blocks.get(0).select("p").attr("class"));
+    }
+
+    /** The block may go on with an edition, or the date of a correction. */
+    private static String dateIn(Element block) {
+        String first = ExportHtml.firstLine(block);
+        return PressDate.hasYear(first) ? first : block.text();
+    }
+
+    private boolean endsWithCopyright() {
+        int last = blocks.size() - 1;
+        boolean centred = isFormattedLikeFirst(blocks.get(last)) && !isFormattedLikeFirst(blocks.get(last - 1));
+        return centred
+                || (ExportLines.isCopyright(lines.get(last)) && lines.get(last).length() <= MAX_COPYRIGHT_LENGTH);
+    }
+
+    private Optional<String> title(int index, int end) {
+        String line = lines.get(index);
+        if (ExportLines.label(line).equals("HEADLINE")) {
+            return Optional.of(ExportLines.value(line));
+        }
+        boolean onlyText = ExportLines.isSentence(line)
+                && blocks.subList(index + 1, end).stream().allMatch(this::isField);
+        return onlyText || isField(blocks.get(index)) || line.length() > MAX_TITLE_LENGTH
+                ? Optional.empty()
+                : Optional.of(line);
+    }
+
+    private List<Element> body(List<Element> rest) {
+        boolean hasPlainBlock = !rest.stream().allMatch(this::isField);
+        List<Element> body = new ArrayList<>();
+        for (Element block : rest) {
+            if (!isField(block)) {
+                body.add(block);
+            } else if (ExportLines.isProseField(block.text())) {
+                label(block).ifPresent(Element::remove);
+                body.add(block);
+            } else if (hasUnlabelledParagraph(block) || (!hasPlainBlock && isProse(block.text()))) {
+                body.add(block); // it starts with a bold word, as an interview does
+            }
+        }
+        return body;
+    }
+
+    private boolean hasUnlabelledParagraph(Element block) {
+        return block.select("p").stream()
+                .anyMatch(paragraph -> !isField(paragraph) && ExportLines.isSentence(paragraph.text()));
+    }
+
+    private static boolean isProse(String text) {
+        return text.length() > MAX_TITLE_LENGTH || ExportLines.isSentence(text);
+    }
+
+    private boolean isField(Element block) {
+        return label(block)
+                .filter(label -> label.className().equals(labelClass))
+                .isPresent();
+    }
+}

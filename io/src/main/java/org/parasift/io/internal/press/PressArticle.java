@@ -1,0 +1,24 @@
+package org.parasift.io.internal.press;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * An article of a press export. A field that the export lacks is empty.
+ *
+ * @param source the name of the publication
+ * @param date the date of publication, in ISO 8601 if it is unambiguous and otherwise as written
+ * @param html the markup of the text, if the export is HTML
+ */
+public record PressArticle(String title, String source, String date, String text, String html) {
+    /** Returns the columns of the article's record in order, in a new map. */
+    public Map<String, String> columns(String id) {
+        Map<String, String> columns = new LinkedHashMap<>();
+        columns.put("id", id);
+        columns.put("title", title);
+        columns.put("source", source);
+        columns.put("date", date);
+        columns.put("text", text);
+        return columns;
+    }
+}

@@ -1,0 +1,118 @@
+package org.parasift.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+
+class WordTest {
+    private static final String LINE = "<r><pict><line/></pict></r>";
+    private static final String COVER = paragraphs("Job Number: 17", "Documents (2)", "1. Talks resume");
+    private static final String HEADER =
+            paragraphs("Talks resume", "The Courier", "March 4, 2031", "Copyright 2031", "Length:\u00A09 words");
+
+    private final List<String> warnings = new ArrayList<>();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        <p><r><t>Cease</t></r><hyperlink><r><t>fire</t></r></hyperlink></p><p/><p><r><t>b</t></r></p> | Ceasefire//b
+        <p><r><t>a</t><br/><t>b</t><tab/><t>c</t><noBreakHyphen/><t>_x0041_</t></r></p>    | a/b\tc-_x0041_
+        <tbl><tr><tc><p><r><t>a</t></r></p></tc><tc><p><r><t>b</t></r></p></tc></tr></tbl> | a//b
+        <p><moveFrom><r><t>old</t></r></moveFrom><ins><r><t>new</t></r></ins></p>          | new
+        <p><r><rPr><vanish/></rPr><t>a</t></r><r><instrText>PAGE</instrText><t>b</t></r></p> | b
+        <p><r><ruby><rt><r><t>とう</t></r></rt><rubyBase><r><t>東</t></r></rubyBase></ruby></r></p> | 東
+        <p><t>a</t><Choice><p><t>box</t></p></Choice><Fallback><p><t>box</t></p></Fallback><t>b</t></p> | box//ab
+        """)
+    void anOrdinaryFileGivesItsVisibleText(String body, String text) throws IOException {
+        assertThat(read(word(body))).containsExactly(text + "/");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Body, Graphic, Classification, End of Document", "正文, 图表, 分类, 文档结束"})
+    void nexisUniIsReadInAnyLanguage(String body, String graphic, String index, String end) throws IOException {
+        String article = "<p><bookmarkStart name='Bookmark_1'/></p>" + HEADER
+                + section(body, "Envoy: we agree.") + "<bookmarkStart name='Bookmark_9'/>" + paragraphs("Two.")
+                + section(graphic, "Photo: a map")
+                + section(index, "语言:\u00A0ENGLISH") + "<p>" + LINE + "<r><t>" + end + "</t></r></p>";
+        String row = "|Talks resume|The Courier|2031-03-04|Envoy: we agree.//Two.//Photo: a map/";
+        assertThat(read(word(COVER + article + article))).containsExactly("in:1" + row, "in:2" + row);
+    }
+
+    @Test
+    void nexisUniIsReadWithoutItsFormatting() throws IOException {
+        String article = HEADER + paragraphs("Body", "One.", "Load-Date: March 5, 2031", "End of Document");
+        String row = "|Talks resume|The Courier|2031-03-04|One./";
+        assertThat(read(word(COVER + article + article))).containsExactly("in:1" + row, "in:2" + row);
+    }
+
+    @Test
+    void aListOfResultsIsReportedAsSkipped() throws IOException {
+        assertThat(read(word(COVER))).isEmpty();
+        assertThat(warnings).containsExactly("in: a list of search results, skipped");
+    }
+
+    @Test
+    void unreadNotesAreReported() throws IOException {
+        assertThat(read(word("<p><t>One.</t><footnoteReference/><footnoteReference/></p>")))
+                .containsExactly("One./");
+        assertThat(warnings).containsExactly("in: footnotes and endnotes were not read");
+    }
+
+    @Test
+    void anUnreadableFileFailsWithItsCause() throws IOException {
+        assertFails(Arrays.copyOf(word(HEADER), 100), "a truncated or damaged Word file");
+        assertFails(word("<p>"), "a damaged Word file");
+        assertFails(word(" ".repeat(17 << 20)), "--largest-ratio");
+        assertFails(word(paragraphs("One.").repeat(1000)), "--largest-record");
+        assertFails(TableFiles.zip(Map.of("keyword/a.txt", "One.")), "extract it with unzip");
+        assertFails(
+                TableFiles.zip(Map.of("word/document.xml", "<!DOCTYPE p [<!ENTITY e 'One.'>]><p><t>&e;</t></p>")),
+                "a damaged Word file");
+    }
+
+    private void assertFails(byte[] file, String cause) throws IOException {
+        assertThat(read(file)).singleElement().asString().contains(cause);
+    }
+
+    private static String section(String heading, String text) {
+        return paragraphs(heading) + "<p>" + LINE + "</p>" + paragraphs(text);
+    }
+
+    private static String paragraphs(String... texts) {
+        return Stream.of(texts).map(text -> "<p><r><t>" + text + "</t></r></p>").collect(Collectors.joining());
+    }
+
+    private static byte[] word(String body) throws IOException {
+        return TableFiles.zip(Map.of("word/document.xml", "<document><body>" + body + "</body></document>"));
+    }
+
+    private List<String> read(byte[] file) throws IOException {
+        List<String> records = new ArrayList<>();
+        try (Documents documents =
+                ArticleIO.open(new ByteArrayInputStream(file), "in", ReadOptions.DEFAULT.withLargestRecord(10_000))) {
+            documents.forEachRemaining(document -> records.add(shown(document).replace('\n', '/')));
+            warnings.addAll(documents.notices().lines());
+        }
+        return records;
+    }
+
+    private static String shown(Document document) {
+        if (!(document instanceof Document.Text text)) {
+            return ((Document.Failed) document).reason();
+        }
+        return text.origin().rows().isEmpty()
+                ? text.article().text()
+                : String.join("|", text.origin().rows().get(0).cells());
+    }
+}

@@ -1,0 +1,151 @@
+package org.parasift.io.internal.press;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PressExportsTest {
+    private static final String TALKS = "Talks resume | The Courier | 2031-03-04 | ";
+    private static final String RULE = "_".repeat(60) + "\n\n";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        en   | 1,200 words | 4 March 2031 | 09:30 AM   | Document | 2031-03-04
+        de   | 1999 Wörter | 4 März 2031  | ''         | Dokument | 2031-03-04
+        zhcn | 1200 字     | 2031年3月4日 | 09:30      | 文件     | 2031-03-04
+        ko   | 1200 단어   | 2031년 3월 4일 | 오전 09:30 | 문서   | 2031-03-04
+        fi   | 12 sanaa    | 4 maaliskuuta 2031 | ''   | Asiakirja | 4 maaliskuuta 2031
+        """)
+    void factivaIsReadInAnyLanguage(
+            String language, String words, String date, String time, String label, String read) {
+        String article = """
+                <div class="article %sArticle"><p><div>World</div><div id="hd"><b>Talks resume</b></div>
+                <div class="author">A. Writer</div><div>%s</div><div>%s</div><div>%s</div><div>The Courier</div>
+                <div>COURIE</div><div>© 2031</div></p><p class="articleParagraph">双方<b>会谈</b>结束。</p>
+                <p class="articleParagraph"><pre>Yes 12\nNo 3</pre></p><p>The envoys leave.</p>
+                <p>Courier Inc.</p><p>%s COURIE0020310304er3400001</p></div>
+                """.formatted(language, words, date, time, label);
+        String expected = "Talks resume | The Courier | " + read + " | 双方会谈结束。/Yes 12/No 3/The envoys leave.";
+        assertThat(html("<p>Results</p>" + article + article + "<p>Search summary</p>"))
+                .containsExactly(expected, expected);
+    }
+
+    @Test
+    void factivasIndexFieldsAreLeftOut() {
+        String rows = """
+                HD Talks resume
+                PD 4 March 2031
+                SN The Courier
+                LP <p class="articleParagraph">One.</p>
+                TD <p class="articleParagraph">Two.</p>
+                NS gdip : Diplomacy
+                """.replaceAll("(?m)^(\\w+) (.*)", "<tr><td class=index><b>$1</b>&nbsp;<td>$2");
+        assertThat(html("<div class='article enArticle'><table>" + rows + "</table></div>"))
+                .containsExactly(TALKS + "One./Two.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<div class='article mainArticle'><p class='articleParagraph'>One.</p></div>",
+                "<article><p>Parsers look for DocPublicationName, DOC_ID_0_0 and <DOCFULL>.</p></article>"
+            })
+    void anOrdinaryPageIsNotAnExport(String page) {
+        assertThat(html(page)).isEmpty();
+    }
+
+    /** Each block starts with the class of its first span: 2 is plain, 6 a headline and 7 a label. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        6Talks resume/7LÄNGE: ~9 Wörter/2One.                        | Talks resume | One.
+        6Talks resume/7长度：~9 字/2双方~会谈~结束。                 | Talks resume | 双方会谈结束。
+        6SYRIA: ~talks/7LENGTH: ~9 words/2CAIRO: ~Terror~ism fell.   | SYRIA: talks | CAIRO: Terrorism fell.
+        7LENGTH: ~9 words/2One./2Two.                                | ''           | One./Two.
+        2Only this.                                                  | ''           | Only this.
+        6Talks/7HIGHLIGHT: ~Lead./2One./7GRAFIK: ~A map.             | Talks        | Lead./One./A map.
+        6Talks/7LENGTH: ~9 words/7Question: ~Why now?                | Talks        | Question: Why now?
+        """)
+    void nexisFieldsAreToldFromTheStoryByTheirFormat(String blocks, String title, String text) {
+        String article = "<A NAME=\"DOC_ID_0_0\"></A><!-- <DOC NUMBER=1><DOCFULL> -->"
+                + nexis("c1", "2Dokument 1 von 2/2The Courier/24. März 2031/2Ausgabe 2")
+                + nexis("c5", blocks + "/7UPDATE: ~5. März 2031/7SPRACHE: ~GERMAN")
+                + nexis("c1", "2Alle Rechte vorbehalten") + "<!-- </DOCFULL></DOC> -->";
+        String page = "<p>1. Talks resume, The Courier</p>" + article + article;
+        String expected = title + " | The Courier | 2031-03-04 | " + text;
+        assertThat(html(page)).containsExactly(expected, expected);
+        assertThat(html(page.replaceAll("<!--.*?-->", ""))).containsExactly(expected, expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+        <article><header><span class="DocPublicationName">The Courier, no. 812</span>
+        <span class="DocHeader">Monde, mardi 4 mars 2031, p. 3</span><p>DIPLOMATIE</p>
+        <p class="titreArticleVisu">Talks resume</p><div>A. Writer</div><p>The lead.</p></header>
+        <section><p>One.</p></section><aside><b>Note(s) : </b></aside><footer>© 2031</footer></article>""", """
+        <table><tr><td><span class="DocPublicationName">The Courier</span><br><span class="DocHeader">mardi</span>
+        <span class="DocHeader">4 mars 2031</span><p><span class="TitreArticleVisu">Talks resume</span></p>
+        The lead.<p>One.</p>© 2031 The Courier<table><tr><td>news·20310304</table></table>"""})
+    void europresseIsReadInBothLayouts(String article) {
+        assertThat(html(article + article)).containsExactly(TALKS + "The lead./One.", TALKS + "The lead./One.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "      1 of 2 DOCUMENTS␊␊      The Courier␊␊      March 4, 2031␊      Edition 1␊␊Talks␊resume␊␊LENGTH: 9 words␊␊One.␊",
+                "Dokument 1 von 2␊The Courier␊4. März 2031␊Talks resume␊LÄNGE: 9 Wörter␊One.␊",
+                "Talks resume␊The Courier␊March 4, 2031␊Copyright 2031␊Body␊One.␊End of Document␊",
+                "World␊Talks resume␊By Alexandra Writer␊9 words␊4 March 2031␊The Courier␊One.␊Document COURIE0020310304er3400001␊",
+                "Talks resume␊9 字␊2031年3月4日␊09:30␊The Courier␊One.␊文件 COURIE0020310304er3400001␊",
+                "HD\tTalks resume␊PD\t4 March 2031␊SN\tThe Courier␊LP␊One.␊AN\tDocument COURIE0020310304er3400001␊",
+                "_Document 1 of 2␊␊Talks resume␊␊Full text: One.␊␊Publication title: The Courier; Leith␊␊Publication date: Mar 4, 2031␊",
+                "_Talks resume␊␊Autor: A. Writer␊␊Publikation: The Courier ; Leith [Leith]. 04 Mar 2031: 3.␊␊ProQuest-Dokument-ID: 17␊",
+                "_Talks resume␊␊出版物信息： The Courier [Leith] 04 Mar 2031␊␊https://example.org/docview/17␊␊全文： 会谈结束。␊"
+            })
+    void aTextExportGainsFieldsAndKeepsEveryCharacter(String article) {
+        for (String lineEnd : List.of("\n", "\r\n")) {
+            String text = ("Cover␊␊" + article + article).replace("_", RULE).replaceAll("[␊\n]", lineEnd);
+            List<PressArticle> articles = PressExports.inText(text);
+            assertThat(articles).hasSize(2).allSatisfy(read -> assertThat(shown(read))
+                    .startsWith(TALKS));
+            assertThat(articles.get(0).text() + articles.get(1).text()).isEqualTo(text);
+        }
+    }
+
+    @Test
+    void proQuestsOtherSectionsAreNotArticles() {
+        String text = RULE + "Contents\n1. Talks resume\n" + RULE + "Talks resume\nProQuest document ID: 17\n" + RULE
+                + "Bibliography\nTalks resume. Retrieved from https://example.org/docview/17\n" + RULE
+                + "Contact ProQuest\n";
+        assertThat(PressExports.inText(text)).containsExactly(new PressArticle("Talks resume", "", "", text, ""));
+    }
+
+    @Test
+    void anOrdinaryTextIsNotAnExport() {
+        assertThat(PressExports.inText("One.\n" + RULE + "Two.\n" + RULE + "End of document\n"))
+                .isEmpty();
+    }
+
+    private static String nexis(String alignment, String blocks) {
+        return blocks.replaceAll(
+                        "(\\d)([^/]*)/?", "<BR><DIV><P CLASS=" + alignment + "><SPAN CLASS=c$1>$2</SPAN></P></DIV>")
+                .replace("~", "</SPAN><SPAN CLASS=c4>");
+    }
+
+    private static List<String> html(String page) {
+        return PressExports.inHtml(page).stream().map(PressExportsTest::shown).toList();
+    }
+
+    private static String shown(PressArticle article) {
+        return String.join(
+                " | ",
+                article.title(),
+                article.source(),
+                article.date(),
+                article.text().strip().replaceAll("\n+", "/"));
+    }
+}
