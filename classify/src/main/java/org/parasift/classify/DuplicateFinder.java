@@ -19,7 +19,7 @@ import org.parasift.classify.internal.duplicate.MinHash;
  * ignored, and in scripts without spaces a character counts as a word. A text with fewer than 10 words or 30 letters
  * matches nothing.
  *
- * <p>The results depend only on the texts and their order. A finder keeps the id and up to 400 bytes for each distinct
+ * <p>The results depend only on the texts and their order. A finder keeps the id and about 400 bytes for each distinct
  * text, whatever its length. Not thread-safe.
  *
  * @param <K> the type of the ids, such as names or row numbers
