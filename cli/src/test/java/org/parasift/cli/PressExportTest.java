@@ -60,11 +60,7 @@ class PressExportTest {
 
     @Test
     void aWordFileIsNeverReplaced() throws IOException {
-        Path file = root.resolve("a.docx");
-        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
-            zip.putNextEntry(new ZipEntry("word/document.xml"));
-            zip.write("<p><t>The envoys met in Geneva.</t></p>".getBytes(StandardCharsets.UTF_8));
-        }
+        Path file = wordFile();
         byte[] original = Files.readAllBytes(file);
         Files.writeString(root.resolve("~$a.docx"), "Word's lock file\0");
 
@@ -81,6 +77,43 @@ class PressExportTest {
         Path page = Files.writeString(root.resolve("archive.html"), "<html>" + article.repeat(10));
         assertThat(succeed("clean", page, "--drop", "envoys").err())
                 .contains("archive.html: the page seems to hold many articles", "one article per file");
+    }
+
+    @Test
+    void aTextExportKeepsItsIdsAndTheSiteOfItsFolder() throws IOException {
+        Path folder = Files.createDirectories(root.resolve("in/march"));
+        Files.copy(DOWNLOADS.resolve("ProQuestDocuments.txt"), folder.resolve("a.txt"));
+        String line = "Both governments accuse each other of shelling villages near the border.";
+        Path templates = Files.writeString(root.resolve("t.csv"), "site,line,decision\nmarch," + line + ",drop\n");
+        assertThat(succeed("clean", root.resolve("in"), "--to", "csv", "--templates", templates)
+                        .out())
+                .contains("\na:1,", "Diplomats said")
+                .doesNotContain(line);
+    }
+
+    @Test
+    void aWordFileDoesNotDisplaceItsCopyAsText() throws IOException {
+        wordFile();
+        Path copy = Files.writeString(root.resolve("a.txt"), "The envoys met in Vienna.\n");
+        succeed("clean", root, "--out-dir", root, "--keep", "envoys");
+        assertThat(copy).content().contains("Vienna");
+        assertThat(root.resolve("a.docx.txt")).content().contains("Geneva");
+    }
+
+    @Test
+    void aWordNameIsRefusedOnlyForWordInput() throws IOException {
+        Path output = root.resolve("clean.docx");
+        assertThat(Run.in(root, "", "clean", wordFile(), "-o", output).err()).contains("cannot write this format");
+        succeed("clean", DOWNLOADS, "-o", output);
+    }
+
+    private Path wordFile() throws IOException {
+        Path file = root.resolve("a.docx");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry("word/document.xml"));
+            zip.write("<p><t>The envoys met in Geneva.</t></p>".getBytes(StandardCharsets.UTF_8));
+        }
+        return file;
     }
 
     private Run succeed(Object... arguments) {

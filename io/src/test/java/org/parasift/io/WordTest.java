@@ -33,6 +33,7 @@ class WordTest {
         <p><r><rPr><vanish/></rPr><t>a</t></r><r><instrText>PAGE</instrText><t>b</t></r></p> | b
         <p><r><ruby><rt><r><t>とう</t></r></rt><rubyBase><r><t>東</t></r></rubyBase></ruby></r></p> | 東
         <p><t>a</t><Choice><p><t>box</t></p></Choice><Fallback><p><t>box</t></p></Fallback><t>b</t></p> | box//ab
+        <p><t>a</t><Choice><symEx char='1F600'/></Choice><Fallback><t>😀</t></Fallback></p> | a😀
         """)
     void anOrdinaryFileGivesItsVisibleText(String body, String text) throws IOException {
         assertThat(read(word(body))).containsExactly(text + "/");
@@ -54,6 +55,30 @@ class WordTest {
         String article = HEADER + paragraphs("Body", "One.", "Load-Date: March 5, 2031", "End of Document");
         String row = "|Talks resume|The Courier|2031-03-04|One./";
         assertThat(read(word(COVER + article + article))).containsExactly("in:1" + row, "in:2" + row);
+    }
+
+    @Test
+    void proseInTheHeaderOrBelowASubheadingStays() throws IOException {
+        String lead = "The envoys of both countries met in Geneva.";
+        String header =
+                HEADER + paragraphs("All Rights Reserved.", "Byline:\u00A0" + lead, "要点:\u00A0" + lead, "More.");
+        String body = paragraphs("Body", "One.", "Classification", "Men: Smith", "He won.", "End of Document");
+        assertThat(read(word(COVER + header + body)))
+                .singleElement()
+                .asString()
+                .endsWith("|" + lead + "//More.//One.//Men: Smith//He won./");
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"<p/>", "<bookmarkStart name='Bookmark_1'/>"})
+    void notesAroundAnArticleAreReadOrReported(String start) throws IOException {
+        String notes = paragraphs("My notes.", "On 5 March 2031 they met again.");
+        assertThat(read(word(notes + start + HEADER + paragraphs("Body", "One.", "End of Document") + notes)))
+                .containsExactly(
+                        "in:1|Talks resume|The Courier|2031-03-04|One./",
+                        "in:2||||My notes.//On 5 March 2031 they met again./");
+        assertThat(warnings).singleElement().asString().contains("text outside the Nexis articles");
     }
 
     @Test

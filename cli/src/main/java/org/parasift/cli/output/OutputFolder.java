@@ -73,12 +73,11 @@ public final class OutputFolder implements AutoCloseable {
                         : new Document.Failed(document.id(), ""));
     }
 
-    /** The id of an article from a press export starts with its folder, which the file name need not repeat. */
+    /** The id of an article from an HTML or Word export starts with its folder, which the file name need not repeat. */
     private static String idInFolder(Document.Text text) {
         String folder = text.origin().folder();
         return switch (text.origin().format()) {
-            case TEXT, HTML, MHTML, DOCX ->
-                text.id().startsWith(folder) ? text.id().substring(folder.length()) : text.id();
+            case HTML, MHTML, DOCX -> text.id().startsWith(folder) ? text.id().substring(folder.length()) : text.id();
             default -> text.id();
         };
     }

@@ -255,6 +255,10 @@ public sealed interface Document {
                     members.putIfAbsent(row.header().names().get(i), row.cell(i));
                 }
             });
+            if (origin.format() == Format.TEXT) {
+                // A text export repeats the database's lines in every source, and stored templates name its folder.
+                members.remove("source");
+            }
             return members;
         }
 

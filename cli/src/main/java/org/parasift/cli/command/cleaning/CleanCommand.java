@@ -278,7 +278,8 @@ public final class CleanCommand extends ArticleCommand {
 
     private String describe(String settings, String otherOutputs) {
         // A table that 0.6.0 began lacks the language column, so no rows may be appended to it.
-        String resultColumns = folder == null ? " results language" : " results";
+        boolean oneTable = folder == null && (to == OutputFormat.CSV || to == OutputFormat.TSV);
+        String resultColumns = oneTable ? " results language" : " results";
         return "clean " + to + " " + settings + (least == null ? "" : " keep " + least)
                 + (results ? resultColumns : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + otherOutputs + (learnTemplates ? " learn-templates" : "") + (markDuplicates ? " duplicates" : "");

@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * article. A folder gets one file per article.
  */
 final class Rejects implements Closeable {
-    private static final String UNSUPPORTED = "XLS[XM]?|DOC[XM]|ODS|PARQUET|X?HTML?|XML|RSS|ATOM|WARC|WET|MHT(ML)?|EML";
+    private static final String UNSUPPORTED = "XLS[XM]?|ODS|PARQUET|X?HTML?|XML|RSS|ATOM|WARC|WET|MHT(ML)?|EML";
 
     private final Path path;
     private final boolean isFolder;

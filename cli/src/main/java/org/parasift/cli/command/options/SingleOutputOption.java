@@ -14,6 +14,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.Format;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -65,7 +66,7 @@ public final class SingleOutputOption {
         CommandSpec command = Objects.requireNonNull(verb);
         return command.commandLine().getParseResult().hasMatchedOption("--to")
                 ? chosen
-                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|DOC[XM]|ODS|PARQUET"))
+                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|ODS|PARQUET"))
                         .orElse(chosen);
     }
 
@@ -77,7 +78,7 @@ public final class SingleOutputOption {
     public static <F extends Enum<F>> Optional<F> format(
             CommandSpec command, Path file, List<F> formats, String unsupported) {
         String name = file.toString().toUpperCase(Locale.ROOT).replaceFirst("\\.(GZ|ZST|XZ)$", "");
-        if (name.matches(".*\\.(ZIP|BZ2|BR|LZ4|7Z|" + unsupported + ")")) {
+        if (name.matches(".*\\.(ZIP|BZ2|BR|LZ4|7Z|" + unsupported + ")") || expectsWord(command, name)) {
             throw new ParameterException(
                     command.commandLine(),
                     file + ": " + command.name() + " cannot write this format; use a name that ends in .csv or .jsonl,"
@@ -89,6 +90,18 @@ public final class SingleOutputOption {
         return formats.stream()
                 .filter(format -> usual.endsWith("." + format.name()))
                 .findFirst();
+    }
+
+    /** Returns whether an input and the output are both named as Word files. Other input may be written under any name. */
+    private static boolean expectsWord(CommandSpec command, String output) {
+        return isWord(output)
+                && command.positionalParameters().stream()
+                        .flatMap(inputs -> inputs.stringValues().stream())
+                        .anyMatch(SingleOutputOption::isWord);
+    }
+
+    private static boolean isWord(String name) {
+        return Format.of(name).equals(Optional.of(Format.DOCX));
     }
 
     private Optional<Path> folder() {

@@ -75,6 +75,7 @@ public final class WordFile {
                 case "br", "cr" -> append("\n");
                 case "tab", "ptab" -> append("\t");
                 case "noBreakHyphen" -> append("-");
+                case "symEx" -> append(Character.toString(Integer.parseInt(part.attribute("char"), 16))); // an emoji
                 case "bookmarkStart" -> addBookmark(part.attribute("name"));
                 case "line" -> ruled = true;
                 case "prstGeom" -> ruled |= part.attribute("prst").equals("line");

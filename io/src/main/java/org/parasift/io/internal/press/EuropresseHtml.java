@@ -73,7 +73,7 @@ final class EuropresseHtml {
 
     private static void keepOnlyLead(Element header) {
         List<Element> lead = header.select("p, .rdp__subtitle").stream()
-                .filter(block -> block.hasClass("rdp__subtitle") || ExportLines.isSentence(block.text()))
+                .filter(block -> block.hasClass("rdp__subtitle") || ExportLines.isProse(block.text()))
                 .toList();
         header.empty().appendChildren(lead);
     }

@@ -25,6 +25,9 @@ final class ExportLines {
     private static final Pattern PROSE_LABEL = Pattern.compile(
             "(?i)highlight|encart|abstract|body|texte?|full text" + "|graphic|grafik|graphique|correction|korrektur");
 
+    private static final Pattern FINAL_PUNCTUATION = Pattern.compile("[.!?…]\\h?[\"'”“’»]?$");
+    private static final int MAX_NAME_LENGTH = 80;
+
     private ExportLines() {}
 
     /** Returns whether a line numbers an article in any language, as "3 of 74 DOCUMENTS" does. */
@@ -39,6 +42,13 @@ final class ExportLines {
     /** Returns whether a line ends as a sentence does, unlike a name or a list of subjects. */
     static boolean isSentence(String line) {
         return SENTENCE_END.matcher(line).find();
+    }
+
+    /** Returns whether a line is a sentence, or a long line with any final punctuation, such as "… de l'ONU ?". */
+    static boolean isProse(String line) {
+        return isSentence(line)
+                || (line.length() > MAX_NAME_LENGTH
+                        && FINAL_PUNCTUATION.matcher(line).find());
     }
 
     /** Returns whether a line has the form "Label: value". */

@@ -11,7 +11,7 @@ final class NexisUniHeader {
         int day = ExportLines.find(
                 lines,
                 1,
-                line -> PressDate.isDateLine(line) && PressDate.iso(line).isPresent());
+                line -> PressDate.isDateLine(line) && PressDate.iso(line).isPresent() && !ExportLines.isSentence(line));
         int copyright = ExportLines.find(lines, 2, ExportLines::isCopyright);
         // The copyright identifies a date in any language, unless it is at the end of the body.
         boolean inHeader = copyright < lines.size() && copyright < ExportLines.find(lines, 0, "Body"::equals);

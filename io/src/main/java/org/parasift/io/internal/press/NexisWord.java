@@ -2,6 +2,7 @@ package org.parasift.io.internal.press;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.parasift.io.internal.binary.WordParagraph;
 
@@ -20,25 +21,37 @@ final class NexisWord {
     private static final Pattern COVER =
             Pattern.compile("(?:.*+\n\n){0,3}\\D{1,40}[:：]\\h*+\\d++\n\n\\D{1,30}\\(\\d+\\)\n\n1\\.");
 
+    private static final Pattern RESULT = Pattern.compile("\\d+\\.");
+
+    /** The header's lines that may end as a sentence does: the author's biography and the rest of the copyright. */
+    private static final Pattern CREDIT =
+            Pattern.compile("(?i)(?:byline|aut(?:h?or|eur|ore)|作者|署名|저자)\\h?[:：]|all rights|alle rechte|tous droits");
+
     private static final int MAX_HEADER_PARAGRAPHS = 8;
     private static final int MAX_LABEL_LENGTH = 40;
     private static final int MAX_RESULT_LENGTH = 300;
 
     private NexisWord() {}
 
-    static List<PressArticle> articles(List<WordParagraph> paragraphs) {
+    static List<PressArticle> articles(List<WordParagraph> paragraphs, Consumer<String> warnings) {
         if (paragraphs.stream()
                 .noneMatch(paragraph -> hasBookmark(paragraph, START)
                         || END.matcher(paragraph.text()).matches())) {
             return List.of();
         }
         List<PressArticle> articles = new ArrayList<>();
+        List<String> outside = new ArrayList<>();
         boolean recognized = false;
-        for (List<WordParagraph> article : split(paragraphs)) {
+        for (List<WordParagraph> article : split(paragraphs, outside)) {
             List<List<WordParagraph>> sections = sections(article);
-            PressArticle read = read(sections);
+            PressArticle read = read(sections, outside);
             recognized |= sections.size() > 1 && !read.date().isEmpty();
             articles.add(read);
+        }
+        if (recognized
+                && outside.stream()
+                        .anyMatch(line -> isStory(line) && !RESULT.matcher(line).lookingAt())) {
+            warnings.accept("text outside the Nexis articles was not read; to include it, save it as a separate file");
         }
         return recognized ? List.copyOf(articles) : List.of();
     }
@@ -49,8 +62,8 @@ final class NexisWord {
                 && COVER.matcher(WordParagraph.join(paragraphs)).lookingAt();
     }
 
-    /** Returns the paragraphs of each article, without its last line and a cover page that a bookmark ends. */
-    private static List<List<WordParagraph>> split(List<WordParagraph> paragraphs) {
+    /** Returns the paragraphs of each article, without its last line. Text between articles is added to {@code outside}. */
+    private static List<List<WordParagraph>> split(List<WordParagraph> paragraphs, List<String> outside) {
         List<List<WordParagraph>> articles = new ArrayList<>();
         int start = 0;
         boolean inArticle = false;
@@ -61,6 +74,8 @@ final class NexisWord {
             if (ends || (hasBookmark(paragraph, START) && (!inArticle || isHeader(paragraphs, i)))) {
                 if (ends || inArticle) {
                     articles.add(paragraphs.subList(start, i));
+                } else {
+                    outside.addAll(texts(paragraphs.subList(start, i)));
                 }
                 start = ends ? i + 1 : i;
                 inArticle = !ends;
@@ -103,14 +118,18 @@ final class NexisWord {
         return isLabel(paragraph) && (underlined || isNamed(paragraph, HEADING));
     }
 
-    private static PressArticle read(List<List<WordParagraph>> sections) {
+    /** Reads an article, and adds the lines above its headline to {@code outside}. */
+    private static PressArticle read(List<List<WordParagraph>> sections, List<String> outside) {
         List<String> header = texts(sections.get(0));
         int date = NexisUniHeader.dateIndex(header);
+        if (date < header.size()) {
+            outside.addAll(header.subList(0, Math.max(0, date - 2)));
+        }
         List<String> body = new ArrayList<>();
         for (String line : header.subList(date < header.size() ? date + 1 : 0, header.size())) {
-            if (ExportLines.isProseField(line)) {
+            if (ExportLines.isProseField(line) || isLead(line)) {
                 body.add(ExportLines.value(line));
-            } else if (sections.size() == 1 && !isField(line) && !ExportLines.isCopyright(line)) {
+            } else if (isStory(line) || (sections.size() == 1 && !isField(line) && !ExportLines.isCopyright(line))) {
                 body.add(line);
             }
         }
@@ -126,9 +145,24 @@ final class NexisWord {
         return NexisUniHeader.read(header).withText(body.isEmpty() ? "" : String.join("\n\n", body) + "\n");
     }
 
+    /** Returns whether a field of the header holds prose, whatever the language of its label. */
+    private static boolean isLead(String line) {
+        return isField(line) && line.length() > MAX_LABEL_LENGTH && ExportLines.isProse(line) && !isCredit(line);
+    }
+
+    private static boolean isStory(String line) {
+        return !isField(line) && ExportLines.isProse(line) && !isCredit(line);
+    }
+
+    private static boolean isCredit(String line) {
+        return ExportLines.isCopyright(line) || CREDIT.matcher(line).lookingAt();
+    }
+
     private static boolean isIndex(WordParagraph heading, List<String> lines, boolean first) {
         if (isNamed(heading, INDEX)) {
-            return ExportLines.isField(ExportLines.at(lines, 1)); // otherwise it is a subheading of the story
+            // The story may have a subheading with this name.
+            return ExportLines.isField(ExportLines.at(lines, 1))
+                    && lines.stream().noneMatch(line -> !ExportLines.isField(line) && isStory(line));
         }
         return !first && lines.stream().skip(1).allMatch(NexisWord::isField);
     }

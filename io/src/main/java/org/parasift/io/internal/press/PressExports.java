@@ -1,6 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.parasift.io.internal.binary.WordParagraph;
 
@@ -28,8 +29,8 @@ public final class PressExports {
     }
 
     /** Returns the articles of a Word file from Nexis Uni. */
-    public static List<PressArticle> inWord(List<WordParagraph> paragraphs) {
-        return NexisWord.articles(paragraphs);
+    public static List<PressArticle> inWord(List<WordParagraph> paragraphs, Consumer<String> warnings) {
+        return NexisWord.articles(paragraphs, warnings);
     }
 
     /** Returns whether a Word file without articles is the list of results that accompanies a Nexis Uni download. */

@@ -24,6 +24,10 @@ final class ProQuestText {
     private static final Pattern COUNTER =
             Pattern.compile("\\p{L}+ \\d+ ?(?:\\p{L}{2,3}|/) ?\\d+|第 ?\\d+\\D{1,8}共 ?\\d+\\D{0,5}");
 
+    private static final Pattern INFO = Pattern.compile("Publication info");
+    private static final Pattern SOURCE = publicationLabel("t[ií]t|名称|名稱|标题|標題|タイトル|제목");
+    private static final Pattern DATE = publicationLabel("dat[eau]|fecha|日|날짜|일");
+
     private static final int MAX_INFO_LENGTH = 250;
 
     private ProQuestText() {}
@@ -56,30 +60,32 @@ final class ProQuestText {
                 lines, 0, line -> !line.equals(RULE) && !COUNTER.matcher(line).matches());
         List<String> fields =
                 lines.stream().skip(title + 1L).filter(ExportLines::isField).toList();
-        String info = field(fields, "Publication info").orElseGet(() -> publicationInfo(fields));
-        String source = AFTER_SOURCE
-                .matcher(field(fields, "Publication title").orElse(info))
-                .replaceFirst("");
+        String info = field(fields, INFO).orElseGet(() -> publicationInfo(fields));
+        String source = AFTER_SOURCE.matcher(field(fields, SOURCE).orElse(info)).replaceFirst("");
         return new Citation(
-                ExportLines.at(lines, title),
-                source,
-                field(fields, "Publication date").orElse(info));
+                ExportLines.at(lines, title), source, field(fields, DATE).orElse(info));
     }
 
-    /** Finds the publication in any interface language: it is the first short field with a year. */
+    /** Finds the publication in any interface language: it is the first short field with a year that is not prose. */
     private static String publicationInfo(List<String> fields) {
         return fields.stream()
                 .map(ExportLines::value)
                 .filter(value ->
                         value.length() <= MAX_INFO_LENGTH && !value.contains("://") && PressDate.hasYear(value))
+                .filter(value -> !ExportLines.isSentence(value) || value.contains(" ["))
                 .findFirst()
                 .orElse("");
     }
 
+    /** Matches a label with a word for "publication" and one of the given words, in any order. */
+    private static Pattern publicationLabel(String words) {
+        return Pattern.compile("(?iu)(?=.*(?:pubb?li[ck]a|veröffentlich|erschein|出版|출판|간행|발행)).*(?:" + words + ").*");
+    }
+
     /** Returns the last field with a label, because the index fields follow the text. */
-    private static Optional<String> field(List<String> fields, String label) {
+    private static Optional<String> field(List<String> fields, Pattern label) {
         return fields.stream()
-                .filter(line -> ExportLines.label(line).equals(label))
+                .filter(line -> label.matcher(ExportLines.label(line)).matches())
                 .reduce((earlier, later) -> later)
                 .map(ExportLines::value);
     }

@@ -137,14 +137,15 @@ final class FileArticles extends DocumentReader {
         Set<String> warnings = new TreeSet<>();
         List<WordParagraph> paragraphs =
                 WordFile.read(in, options.largestRecord(), options.largestRatio(), warnings::add);
+        List<PressArticle> articles = PressExports.inWord(paragraphs, warnings::add);
         warnings.forEach(warning -> notices.add(warning, InputFiles.shown(name)));
-        List<PressArticle> articles = PressExports.inWord(paragraphs);
         if (!articles.isEmpty()) {
             articles.forEach(this::addExported);
         } else if (PressExports.isResultList(paragraphs)) {
             notices.skip("a list of search results", "", InputFiles.shown(name));
         } else {
-            add(InputFiles.id(name), WordParagraph.join(paragraphs), origin(format));
+            // The suffix tells it from a copy that was saved as text.
+            add(InputFiles.fileName(name), WordParagraph.join(paragraphs), origin(format));
         }
     }
 
@@ -172,7 +173,7 @@ final class FileArticles extends DocumentReader {
                 ? List.of(text)
                 : articles.stream().map(PressArticle::text).toList();
         for (int i = 0; i < pieces.size(); i++) {
-            String id = (articles.isEmpty() ? "" : folder) + id(i, pieces.size());
+            String id = id(i, pieces.size());
             String piece = pieces.get(i);
             boolean mark = decoder.byteOrderMark() && i == 0;
             Document.Origin origin = new Document.Origin(name, "", format, mark, encoding, Optional.empty());

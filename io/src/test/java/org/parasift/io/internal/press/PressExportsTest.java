@@ -104,6 +104,8 @@ class PressExportsTest {
                 "HD\tTalks resume␊PD\t4 March 2031␊SN\tThe Courier␊LP␊One.␊AN\tDocument COURIE0020310304er3400001␊",
                 "_Document 1 of 2␊␊Talks resume␊␊Full text: One.␊␊Publication title: The Courier; Leith␊␊Publication date: Mar 4, 2031␊",
                 "_Talks resume␊␊Autor: A. Writer␊␊Publikation: The Courier ; Leith [Leith]. 04 Mar 2031: 3.␊␊ProQuest-Dokument-ID: 17␊",
+                "_Talks resume␊Volltext: Am 1. Mai 2030 begann es.␊Titel der Publikation: The Courier; Leith␊Publikationsdatum: Mar 4, 2031␊ProQuest-ID: 17␊",
+                "_Talks resume␊Tiivistelmä: Since 2030 they talk.␊Tiedot: The Courier [Leith] 04 Mar 2031␊ProQuest-ID: 17␊",
                 "_Talks resume␊␊出版物信息： The Courier [Leith] 04 Mar 2031␊␊https://example.org/docview/17␊␊全文： 会谈结束。␊"
             })
     void aTextExportGainsFieldsAndKeepsEveryCharacter(String article) {
@@ -114,6 +116,15 @@ class PressExportsTest {
                     .startsWith(TALKS));
             assertThat(articles.get(0).text() + articles.get(1).text()).isEqualTo(text);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"l'ONU.", "2031.", "la paix ?", "la paix…", "« la paix. »"})
+    void aLeadMayHaveAnyFinalPunctuation(String end) {
+        String lead =
+                "Les émissaires des deux pays se sont retrouvés lundi à Genève pour parler une fois encore de " + end;
+        assertThat(html("<article><header><b class=DocPublicationName>A</b><p>" + lead + "</header><p>One."))
+                .containsExactly(" | A |  | " + lead + "/One.");
     }
 
     @Test
