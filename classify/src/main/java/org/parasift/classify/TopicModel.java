@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.language.LanguageGroup;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 import org.parasift.classify.internal.topic.SubwordModel;
 import org.parasift.classify.internal.topic.TopicClassifier;
@@ -34,13 +35,14 @@ public final class TopicModel {
     private final TopicClassifier classifier;
 
     /** Identifies the language of a text for {@link #classify}. */
-    private final UnaryOperator<String> identifier;
+    private final BiFunction<String, List<LanguageGroup>, String> identifier;
 
     private TopicModel(String name, TopicClassifier classifier) {
-        this(name, classifier, LanguageIdentifier::identify);
+        this(name, classifier, (text, groups) -> LanguageIdentifier.identify(text));
     }
 
-    private TopicModel(String name, TopicClassifier classifier, UnaryOperator<String> identifier) {
+    private TopicModel(
+            String name, TopicClassifier classifier, BiFunction<String, List<LanguageGroup>, String> identifier) {
         this.identifier = identifier;
         this.name = name;
         this.classifier = classifier;
@@ -76,8 +78,10 @@ public final class TopicModel {
         Page page = new Page();
         page.open(article, Tokenizer.standard());
         SubwordModel subwords = classifier.subwords();
-        String language =
-                subwords == null ? "" : identifier.apply(TopicScorer.languageSample(page, title, paragraph -> true));
+        String language = subwords == null
+                ? ""
+                : identifier.apply(
+                        TopicScorer.languageSample(page, title, paragraph -> true), classifier.languageGroups());
         if (subwords != null && language.equals(LanguageIdentifier.UNDETERMINED)) {
             language = subwords.wordLanguage();
         }
@@ -153,7 +157,7 @@ public final class TopicModel {
 
     /** Returns a copy that identifies languages as the model that contains it does. */
     TopicModel with(LanguageIdModel learned) {
-        return new TopicModel(name, classifier, learned::identify);
+        return new TopicModel(name, classifier, learned.detector()::identify);
     }
 
     TopicClassifier classifier() {

@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.language;
 
+import java.util.List;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 
 /** Identifies the language of a text for a news model. Implementations are immutable and thread-safe. */
@@ -12,6 +13,11 @@ public interface LanguageDetector {
 
     /** Returns the ISO 639-1 code of a text's language, its ISO 639-3 code if it has none, or {@link #UNKNOWN}. */
     String identify(String text);
+
+    /** Identifies a text's language or, failing that, returns the code of the group that it clearly belongs to. */
+    default String identify(String text, List<LanguageGroup> groups) {
+        return identify(text);
+    }
 
     /** Creates the faster test for English, with the buffers for one thread. */
     EnglishCheck englishCheck();

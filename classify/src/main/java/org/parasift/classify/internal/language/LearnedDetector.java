@@ -2,6 +2,7 @@ package org.parasift.classify.internal.language;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 
@@ -29,6 +30,9 @@ public record LearnedDetector(
     /** A lead that further samples are unlikely to overturn. */
     private static final double DECISIVE_LEAD = 1;
 
+    /** Lowers the minimum score for a group. Its members were trained against each other, so text that fits several scores low. */
+    private static final double GROUP_ALLOWANCE = 0.4;
+
     public LearnedDetector {
         codes = List.copyOf(codes);
         if (codes.size() < 2 || !codes.contains(ENGLISH)) {
@@ -44,9 +48,14 @@ public record LearnedDetector(
         }
     }
 
-    /** Leaves out English samples unless they prevail, so that a quotation or notice does not hide the language. */
     @Override
     public String identify(String text) {
+        return identify(text, List.of());
+    }
+
+    /** Leaves out English samples unless they prevail, so that a quotation or notice does not hide the language. */
+    @Override
+    public String identify(String text, List<LanguageGroup> groups) {
         char[] chars = text.toCharArray();
         LearnedCheck check = englishCheck();
         Samples samples = check.samples;
@@ -65,12 +74,30 @@ public record LearnedDetector(
             boolean clear = check.mix.english >= MIN_LETTERS && check.mix.otherFraction() <= MAX_OTHER_IN_ENGLISH;
             return clear ? ENGLISH : UNKNOWN;
         }
-        return weight < MIN_LETTERS ? UNKNOWN : clearWinner(sums, weight);
+        return weight < MIN_LETTERS ? UNKNOWN : clearWinner(sums, weight, groups);
     }
 
-    private String clearWinner(double[] sums, int weight) {
+    private String clearWinner(double[] sums, int weight, List<LanguageGroup> groups) {
         int best = SampleScorer.highest(sums, -1);
-        return sums[best] >= minScore * weight && lead(sums) >= minLead * weight ? codes.get(best) : UNKNOWN;
+        if (sums[best] >= minScore * weight && lead(sums) >= minLead * weight) {
+            return codes.get(best);
+        }
+        if (sums[best] < (minScore - GROUP_ALLOWANCE) * weight) {
+            return UNKNOWN;
+        }
+        return groups.stream()
+                .filter(group -> sums[best] - highestOutside(group, sums) >= minLead * weight)
+                .map(LanguageGroup::code)
+                .findFirst()
+                .orElse(UNKNOWN);
+    }
+
+    private double highestOutside(LanguageGroup group, double[] scores) {
+        return IntStream.range(0, scores.length)
+                .filter(i -> !group.members().contains(codes.get(i)))
+                .mapToDouble(i -> scores[i])
+                .max()
+                .orElse(Double.NEGATIVE_INFINITY);
     }
 
     private static double lead(double[] scores) {

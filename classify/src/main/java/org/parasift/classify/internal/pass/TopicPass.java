@@ -1,12 +1,14 @@
 package org.parasift.classify.internal.pass;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.language.LanguageGroup;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segment;
@@ -42,6 +44,7 @@ public final class TopicPass implements Pass {
     private final TopicClassifier classifier;
     private final boolean readsEnding;
     private final LanguageDetector detector;
+    private final List<LanguageGroup> languageGroups;
     private final DecisionPolicy policy;
     private final TextModelScorer textScorer;
     private final TextModelScorer storyScorer;
@@ -67,6 +70,7 @@ public final class TopicPass implements Pass {
         this.storyScorer = forNetwork ? textScorer.unadjusted() : textScorer;
         this.storyScores = new UnitScores(textScorer);
         this.detector = detector;
+        this.languageGroups = classifier.languageGroups();
         this.classifier = classifier;
         this.policy = policy;
         this.page = textScorer.text().page();
@@ -172,6 +176,6 @@ public final class TopicPass implements Pass {
         }
         String sample = TopicScorer.languageSample(page, title, isStory);
         boolean tooShort = Letters.weightedLength(sample.toCharArray(), 0, sample.length()) < MIN_LENGTH;
-        return tooShort ? LanguageDetector.UNKNOWN : detector.identify(sample);
+        return tooShort ? LanguageDetector.UNKNOWN : detector.identify(sample, languageGroups);
     }
 }

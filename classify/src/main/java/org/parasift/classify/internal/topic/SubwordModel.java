@@ -2,6 +2,7 @@ package org.parasift.classify.internal.topic;
 
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -9,10 +10,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.language.LanguageGroup;
 
 /**
  * The multilingual part of a topic model. The word model also applies in {@code wordLanguage}. Each other
- * supported language has a margin that is added to the log-odds.
+ * supported language has a margin that is added to the log-odds. So may a {@link LanguageGroup}, under its code.
  *
  * @param source supplies the weights, which the built-in model reads on first use
  */
@@ -38,10 +40,18 @@ public record SubwordModel(Supplier<FoldedSubwords> source, String wordLanguage,
     /** Returns the supported languages. */
     public SortedSet<String> languages() {
         SortedSet<String> languages = new TreeSet<>(margins.keySet());
+        languages.removeIf(LanguageGroup::isGroup);
         if (!wordLanguage.isEmpty()) {
             languages.add(wordLanguage);
         }
         return languages;
+    }
+
+    List<LanguageGroup> groups() {
+        return margins.keySet().stream()
+                .filter(LanguageGroup::isGroup)
+                .map(LanguageGroup::parse)
+                .toList();
     }
 
     boolean usesWords(String language) {

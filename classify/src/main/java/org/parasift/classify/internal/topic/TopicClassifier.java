@@ -1,8 +1,10 @@
 package org.parasift.classify.internal.topic;
 
+import java.util.List;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.language.LanguageGroup;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.classify.internal.weights.Logistic;
@@ -53,6 +55,11 @@ public record TopicClassifier(
     /** Returns whether the model can check articles in a language. */
     public boolean supports(String language) {
         return subwords == null ? language.equals(LanguageIdentifier.ENGLISH) : subwords.supports(language);
+    }
+
+    /** Returns the groups whose articles the model checks even if their exact language is unclear. */
+    public List<LanguageGroup> languageGroups() {
+        return subwords == null ? List.of() : subwords.groups();
     }
 
     /** Returns the status and probability for the log-odds of the topic. */
