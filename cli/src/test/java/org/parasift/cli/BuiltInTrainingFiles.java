@@ -79,6 +79,7 @@ final class BuiltInTrainingFiles {
         }
         write(folder.resolve("topics/news-pool.jsonl.xz"), lines(12, i -> files.topicArticle("pool", i)));
         write(folder.resolve("topics/multi-pool.jsonl.xz"), lines(2, i -> files.article("multi", i)));
+        write(folder.resolve("topics/world-pool.jsonl.xz"), "");
         for (String name : List.of("sib200-train", "text-multi", "more-pool")) {
             write(folder.resolve("languages/" + name + ".jsonl.xz"), lines(20, BuiltInTrainingFiles::germanSentence));
         }
@@ -111,6 +112,7 @@ final class BuiltInTrainingFiles {
         write(folder.resolve("languages/written.txt"), "de promo Jetzt abonnieren\nde heading Hintergrund\n");
         write(folder.resolve("subjects.csv"), "article,subject\n");
         write(folder.resolve("topics.csv"), "article,subject\n");
+        write(folder.resolve("topics/other-languages.csv"), "article,subject\n");
         try (Stream<Path> written = Files.list(Run.PROJECT.resolve("train/labels/synthetic"))) {
             for (Path file : written.toList()) {
                 String start = String.join("\n", Files.readAllLines(file).subList(0, 4)) + "\n";

@@ -1,6 +1,7 @@
 package org.parasift.train.topic;
 
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.SubwordWeights;
@@ -14,12 +15,16 @@ import org.parasift.train.internal.settings.Settings;
 /**
  * Fits logistic regression on the pretrained vectors of an article's subwords, and folds it into {@link SubwordWeights}. The
  * columns are the dimensions of the vectors, followed by the {@link Concepts}.
+ *
+ * <p>With large data, each subword of the articles outside the main language also has its own column, which corrects
+ * poorly chosen concepts. The other subwords have none, so that what the main language teaches is shared by all.
  */
 final class SubwordTraining {
     private final VectorTable table;
     private final Settings settings;
     private final Concepts concepts;
     private final float denseScale;
+    private final float ownScale;
     private final double cost;
     private final int dimensions;
     private final float[] conceptScales;
@@ -27,11 +32,12 @@ final class SubwordTraining {
 
     private final ArticleSubwords subwords = new ArticleSubwords();
 
-    private SubwordTraining(VectorTable table, float denseScale, double cost, Settings settings) {
+    private SubwordTraining(VectorTable table, float denseScale, float ownScale, double cost, Settings settings) {
         this.table = table;
         this.settings = settings;
         this.concepts = Concepts.of(table, settings);
         this.denseScale = denseScale;
+        this.ownScale = ownScale;
         this.cost = cost;
         this.dimensions = table.dimensions();
         this.conceptScales = new float[table.size()];
@@ -53,22 +59,48 @@ final class SubwordTraining {
     /** Relies on the concepts, which are more precise if there are enough articles to learn their weights. */
     static SubwordTraining forLargeData(VectorTable table, Settings settings) {
         float denseScale = settings.floatNumber("topic.subwords.vector-scale");
-        return new SubwordTraining(table, denseScale, settings.number("topic.subwords.cost"), settings);
+        float ownScale = settings.floatNumber("topic.subwords.own-scale");
+        return new SubwordTraining(table, denseScale, ownScale, settings.number("topic.subwords.cost"), settings);
     }
 
     /** Relies on the vectors, which generalize further from each article. */
     static SubwordTraining forSmallData(VectorTable table, Settings settings) {
-        return new SubwordTraining(table, table.isBuiltIn() ? 0.5f : 1, 10, settings);
+        return new SubwordTraining(table, table.isBuiltIn() ? 0.5f : 1, 0, 10, settings);
     }
 
-    RowWeights fit(List<TopicArticle> articles) {
+    /** The fitted weights, and the regression behind them for cross-validation. */
+    record Fit(RowWeights weights, TopicRegression regression) {}
+
+    Fit fit(List<TopicArticle> articles) {
         float[] sums = new float[dimensions + concepts.size()];
-        return fold(
-                TopicRegression.fit(articles, sums.length, (page, title) -> row(page, title, sums), cost, settings));
+        int[] ownRows = ownScale > 0 ? foreignRows(articles) : new int[0];
+        TopicRegression regression = new TopicRegression(
+                articles,
+                sums.length + ownRows.length,
+                (page, title) -> row(count(page, title), ownRows, sums),
+                cost,
+                settings);
+        return new Fit(fold(regression.fit(), ownRows), regression);
     }
 
-    private TopicRegression.Row row(Page page, String title, float[] sums) {
-        FeatureVector counts = subwords.count(page, title, paragraph -> true, table.subwords());
+    /** Returns the sorted rows of the table that occur in articles outside the main language. */
+    private int[] foreignRows(List<TopicArticle> articles) {
+        BitSet rows = new BitSet();
+        Page page = new Page();
+        for (TopicArticle article : articles) {
+            if (!article.language().isEmpty()) {
+                FeatureVector counts = count(TopicRegression.open(article.text(), page), article.title());
+                IntStream.range(0, counts.size()).forEach(i -> rows.set((int) counts.key(i)));
+            }
+        }
+        return rows.stream().toArray();
+    }
+
+    private FeatureVector count(Page page, String title) {
+        return subwords.count(page, title, paragraph -> true, table.subwords());
+    }
+
+    private TopicRegression.Row row(FeatureVector counts, int[] ownRows, float[] sums) {
         Arrays.fill(sums, 0);
         double squares = 0;
         for (int i = 0; i < counts.size(); i++) {
@@ -81,18 +113,28 @@ final class SubwordTraining {
             }
             squares += (double) counts.value(i) * lengths[row] * lengths[row];
         }
-        int[] columns = IntStream.range(0, sums.length)
+        int[] shared = IntStream.range(0, sums.length)
                 .filter(column -> sums[column] != 0)
                 .toArray();
+        int[] columns = Arrays.copyOf(shared, shared.length + counts.size());
         float[] values = new float[columns.length];
         double norm = SubwordWeights.norm(squares);
-        for (int i = 0; i < columns.length; i++) {
-            values[i] = (float) (sums[columns[i]] / norm);
+        int size = 0;
+        for (int column : shared) {
+            values[size++] = (float) (sums[column] / norm);
         }
-        return new TopicRegression.Row(columns, values);
+        for (int i = 0; i < counts.size(); i++) {
+            int row = (int) counts.key(i);
+            int own = Arrays.binarySearch(ownRows, row);
+            if (own >= 0) {
+                columns[size] = sums.length + own;
+                values[size++] = (float) (Math.sqrt(counts.value(i)) * ownScale * lengths[row] / norm);
+            }
+        }
+        return new TopicRegression.Row(Arrays.copyOf(columns, size), Arrays.copyOf(values, size));
     }
 
-    private RowWeights fold(double[] fitted) {
+    private RowWeights fold(double[] fitted, int[] ownRows) {
         float[] direction = new float[dimensions];
         for (int d = 0; d < dimensions; d++) {
             direction[d] = (float) (denseScale * fitted[d]);
@@ -107,6 +149,10 @@ final class SubwordTraining {
                         * concepts.weight(row, rank);
             }
             weights[row] = (float) weight;
+        }
+        for (int own = 0; own < ownRows.length; own++) {
+            int row = ownRows[own];
+            weights[row] += (float) (fitted[dimensions + concepts.size() + own] * ownScale * lengths[row]);
         }
         return new RowWeights(table, lengths, weights);
     }

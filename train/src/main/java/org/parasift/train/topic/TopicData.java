@@ -37,6 +37,9 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     /** The development set in other languages, relative to the data folder. It is never trained on. */
     public static final String MULTILINGUAL_DEVELOPMENT = "topics/multi-dev.jsonl.xz";
 
+    /** A second development set in other languages, relative to the data folder. It is never trained on. */
+    public static final String SECOND_MULTILINGUAL_DEVELOPMENT = "topics/multi-dev-2.jsonl.xz";
+
     /** The name of the label file that adds to and overrides the other topic labels. */
     public static final String LABELS = "topics.csv";
 
@@ -44,7 +47,13 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     public static final String TEST_LABELS = "recent/topics-test.csv";
 
     /** Model-written news briefs from countries and sections that the real articles lack, relative to the label folder. */
-    private static final String BRIEFS = "synthetic/briefs.jsonl";
+    private static final List<String> BRIEFS = List.of("synthetic/briefs.jsonl", "synthetic/world-briefs.jsonl");
+
+    /** Mostly short items in many languages, some with labels, relative to the data folder. */
+    private static final String WORLD_POOL = "topics/world-pool.jsonl.xz";
+
+    /** Adds to and overrides the labels of both pools in other languages; relative to the label folder. */
+    private static final String MULTILINGUAL_LABELS = "topics/other-languages.csv";
 
     private static final String SUBJECTS = "subjects.csv";
 
@@ -61,7 +70,8 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
 
     /**
      * Reads the labelled articles of {@link #POOL} whose licence permits training, and those of {@link
-     * #MULTILINGUAL_POOL} and {@code articles-raw.jsonl.gz}. Those of {@code articles-dev.csv} are held out.
+     * #MULTILINGUAL_POOL}, {@code world-pool.jsonl.xz} and {@code articles-raw.jsonl.gz}.
+     * Those of {@code articles-dev.csv} are held out.
      *
      * @throws InputException if a file is malformed, or a label names no trainable article
      */
@@ -97,18 +107,26 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
                 add(articles, json, own != null ? own : subjects.getOrDefault(id, ""), allSidesWeight);
             }
         });
-        read(data.resolve(MULTILINGUAL_POOL), hashes, json -> {
-            String own = unused.remove(json.path("id").asText());
-            add(articles, json, own != null ? own : "", multilingualWeight);
-        });
-        TopicData briefs = labelled(labels.resolve(BRIEFS));
-        briefs.articles.forEach(brief -> articles.add(brief.scaled(briefWeight)));
-        hashes.putAll(briefs.hashes);
-        if (!unused.isEmpty()) {
-            String id = unused.keySet().iterator().next();
-            throw new InputException(
-                    labels.resolve(LABELS).toString(), 0, "article " + id, "the id of a trainable article");
+        Map<String, String> unusedForeign = new LinkedHashMap<>(table(labels.resolve(MULTILINGUAL_LABELS), hashes));
+        List<String> languages = LanguageMargins.languages(settings);
+        for (String pool : List.of(MULTILINGUAL_POOL, WORLD_POOL)) {
+            read(data.resolve(pool), hashes, json -> {
+                String id = json.path("id").asText();
+                String general = Objects.requireNonNullElse(
+                        unused.remove(id), json.path("topic").asText(""));
+                String topic = Objects.requireNonNullElse(unusedForeign.remove(id), general);
+                if (languages.contains(json.path("language").asText())) {
+                    add(articles, json, topic, multilingualWeight);
+                }
+            });
         }
+        for (String file : BRIEFS) {
+            TopicData briefs = labelled(labels.resolve(file));
+            briefs.articles.forEach(brief -> articles.add(brief.scaled(briefWeight)));
+            hashes.putAll(briefs.hashes);
+        }
+        requireAllUsed(unused, labels.resolve(LABELS));
+        requireAllUsed(unusedForeign, labels.resolve(MULTILINGUAL_LABELS));
         return new TopicData(articles, hashes);
     }
 
@@ -130,11 +148,23 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         return labelled(data.resolve(DEVELOPMENT));
     }
 
-    /** Reads {@link #DEVELOPMENT} or {@link #MULTILINGUAL_DEVELOPMENT}, given its full path. */
+    /** Reads a development set, given its full path. */
     public static TopicData labelled(Path file) throws IOException {
         SortedMap<String, String> hashes = new TreeMap<>();
         List<TopicArticle> articles = new ArrayList<>();
         read(file, hashes, json -> add(articles, json, json.path("topic").asText(""), 1));
+        return new TopicData(articles, hashes);
+    }
+
+    /** Reads the articles of a file that a table of topic labels names. */
+    public static TopicData labelled(Path file, Path labelFile) throws IOException {
+        SortedMap<String, String> hashes = new TreeMap<>();
+        Map<String, String> topics = table(labelFile, hashes);
+        List<TopicArticle> articles = new ArrayList<>();
+        read(
+                file,
+                hashes,
+                json -> add(articles, json, topics.getOrDefault(json.path("id").asText(), ""), 1));
         return new TopicData(articles, hashes);
     }
 
@@ -146,6 +176,13 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
                     .forEach((id, topic) -> labels.put(id, Objects.requireNonNull(SPELLINGS.get(topic))));
         }
         return labels;
+    }
+
+    private static void requireAllUsed(Map<String, String> unused, Path file) {
+        if (!unused.isEmpty()) {
+            String id = unused.keySet().iterator().next();
+            throw new InputException(file.toString(), 0, "article " + id, "the id of a trainable article");
+        }
     }
 
     private static Map<String, String> table(Path file, Map<String, String> hashes) throws IOException {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.internal.language.LanguageDetector;
@@ -19,7 +20,8 @@ import org.parasift.train.io.Resources;
  * same model.
  *
  * <p>Neither has an intercept, so a text without evidence has probability 0.5 and is kept for review. The thresholds were
- * chosen on the development sets, and {@link LanguageTransfer} measures the margins of other languages.
+ * chosen on the development sets. The margins of other languages come from {@link LanguageMargins} if there are
+ * enough real articles in them, and otherwise, as for any other topic, from {@link LanguageTransfer}.
  */
 public final class TopicTraining {
     /** The word model finds no words in these languages. */
@@ -38,16 +40,16 @@ public final class TopicTraining {
         List<TopicArticle> english = weighted(inLanguage(articles, ""), settings.number("topic.geopolitics-weight"));
         List<TopicArticle> all = new ArrayList<>(english);
         // Each language is balanced separately; otherwise the language itself would count as evidence.
-        for (String language : settings.list("topic.languages")) {
+        for (String language : LanguageMargins.languages(settings)) {
             all.addAll(balanced(inLanguage(articles, language)));
         }
-        RowWeights subwords =
+        SubwordTraining.Fit subwords =
                 SubwordTraining.forLargeData(VectorTable.builtIn(), settings).fit(all);
         WordGroups groups = new WordGroups(Resources.text(WordGroups.class, "word-groups.txt"));
-        Map<String, Double> margins = LanguageTransfer.margins(subwords, LanguageDetector.ENGLISH, settings);
+        Map<String, Double> margins = margins(subwords, all, settings);
         return new WordTraining(groups, settings.integer("topic.words.min-articles"), settings)
                 .fit(english)
-                .withSubwords(subwords.quantized(), LanguageDetector.ENGLISH, margins)
+                .withSubwords(subwords.weights().quantized(), LanguageDetector.ENGLISH, margins)
                 .withThresholds(settings.number("topic.drop-threshold"), settings.number("topic.review-threshold"));
     }
 
@@ -73,7 +75,8 @@ public final class TopicTraining {
     static TopicModel fit(String name, List<TopicArticle> articles, String language, VectorTable table, long seed) {
         Settings settings = Settings.defaults().with("seed", seed);
         List<TopicArticle> balanced = balanced(articles);
-        RowWeights subwords = SubwordTraining.forSmallData(table, settings).fit(balanced);
+        RowWeights subwords =
+                SubwordTraining.forSmallData(table, settings).fit(balanced).weights();
         Map<String, Double> margins = LanguageTransfer.margins(subwords, language, settings);
         boolean known = !language.equals(LanguageDetector.UNKNOWN);
         if (known) {
@@ -99,6 +102,24 @@ public final class TopicTraining {
     /** Truncates a text to the first words that training uses to simulate a short article. */
     public static String lead(String text) {
         return TopicRegression.lead(text, Settings.defaults());
+    }
+
+    private static Map<String, Double> margins(
+            SubwordTraining.Fit subwords, List<TopicArticle> articles, Settings settings) {
+        // Model-written briefs have no site.
+        Predicate<TopicArticle> realForeign =
+                article -> !article.language().isEmpty() && !article.site().isEmpty();
+        long available = count(articles.stream().filter(realForeign).toList(), TopicLabel.GEOPOLITICS);
+        if (available < settings.integer("topic.margins.min-articles")) {
+            return LanguageTransfer.margins(subwords.weights(), LanguageDetector.ENGLISH, settings);
+        }
+        List<LanguageMargins.Score> scores =
+                subwords.regression().crossValidate(realForeign, settings.integer("topic.margins.folds")).stream()
+                        .filter(prediction -> prediction.article().label() == TopicLabel.GEOPOLITICS)
+                        .map(prediction ->
+                                new LanguageMargins.Score(prediction.article().language(), prediction.logit()))
+                        .toList();
+        return LanguageMargins.select(scores, settings);
     }
 
     private static void requireBothClasses(List<TopicArticle> articles) {

@@ -40,8 +40,13 @@ final class WordTraining {
         int[] groupOf = Arrays.stream(keys).mapToInt(groups::groupOf).toArray();
         int columns = idf.size() + groups.size();
         double cost = settings.number("topic.words.cost");
-        double[] fitted = TopicRegression.fit(
-                articles, columns, (page, title) -> row(words.weigh(page, title, idf), idf, groupOf), cost, settings);
+        double[] fitted = new TopicRegression(
+                        articles,
+                        columns,
+                        (page, title) -> row(words.weigh(page, title, idf), idf, groupOf),
+                        cost,
+                        settings)
+                .fit();
         // Folding the group weights into the word weights keeps the groups out of the model file.
         double[] weights = IntStream.range(0, idf.size())
                 .mapToDouble(i -> fitted[i] + (groupOf[i] < 0 ? 0 : groupScale * fitted[idf.size() + groupOf[i]]))

@@ -38,6 +38,9 @@ class TopicDataTest {
         write(TopicData.MULTILINGUAL_POOL, "");
         Files.createDirectory(folder.resolve("synthetic"));
         write("synthetic/briefs.jsonl", "");
+        write("synthetic/world-briefs.jsonl", "");
+        write("topics/world-pool.jsonl.xz", "");
+        write("topics/other-languages.csv", "article,subject\n");
     }
 
     private void write(String name, String text) throws IOException {
@@ -66,6 +69,25 @@ class TopicDataTest {
         TopicData data = TopicData.training(folder, folder);
         assertThat(data.articles()).extracting(TopicArticle::id).contains("brief-1");
         assertThat(data.hashes()).containsKey("briefs.jsonl");
+    }
+
+    @Test
+    void readsTheWorldPoolInTheCheckedLanguages() throws IOException {
+        write("topics/world-pool.jsonl.xz", """
+                {"id":"w1","text":"a","language":"ur","topic":"other"}
+                {"id":"w2","text":"b","language":"it"}
+                {"id":"w3","text":"c","language":"it"}
+                {"id":"w4","text":"d","language":"th","topic":"other"}
+                """);
+        write("topics/other-languages.csv", "article,subject\nw2,geopolitics\n");
+        assertThat(TopicData.training(folder, folder).articles())
+                .extracting(TopicArticle::id)
+                .contains("w1", "w2")
+                .doesNotContain("w3", "w4");
+
+        write("topics/other-languages.csv", "article,subject\nw5,other\n");
+        assertThatThrownBy(() -> TopicData.training(folder, folder))
+                .hasMessageContainingAll("other-languages.csv", "w5");
     }
 
     @Test

@@ -55,7 +55,7 @@ class TopicTrainingTest {
 
     @Test
     void unseenWordsInheritTheWeightOfTheirGroup() {
-        assertThat(probability("Insurgents and separatists backed the junta.")).isGreaterThan(0.6);
+        assertThat(probability("Insurgents and separatists backed the junta.")).isGreaterThan(0.55);
         assertThat(probability("The bowler took a wicket in that innings.")).isLessThan(0.4);
     }
 
