@@ -33,6 +33,9 @@ final class TopicCommand extends ScoreCommand {
                 TopicData.POOL,
                 TopicData.DEVELOPMENT,
                 TopicData.MULTILINGUAL_DEVELOPMENT,
+                TopicData.SECOND_MULTILINGUAL_DEVELOPMENT,
+                TopicRun.SITES,
+                TopicRun.MORE_SITES,
                 TopicRun.RECENT,
                 TopicRun.OLDER,
                 TopicRun.TRANSLATIONS);

@@ -39,6 +39,7 @@ final class DevelopmentFiles {
         write(folder, "languages/sites-dev-labels.csv", HEADER + rows("other", ""));
         write(folder, "topics/topics-dev.jsonl.xz", topics());
         write(folder, "topics/multi-dev.jsonl.xz", topics());
+        write(folder, "topics/multi-dev-2.jsonl.xz", topics());
         write(folder, "html/html-more.jsonl.xz", pages());
         write(folder, "articles-raw.jsonl.gz", topics());
         write(folder, "languages/sites-dev.jsonl.xz", topics());

@@ -157,9 +157,10 @@ final class DocFiles {
         }
         // Each page also has the fields of a scraper's text.
         Files.copy(folder.resolve("html/html-dev.jsonl.xz"), folder.resolve("html/scraped-dev.jsonl.xz"));
-        for (String name : List.of("news-pool", "topics-dev", "multi-dev")) {
+        for (String name : List.of("news-pool", "topics-dev", "multi-dev", "multi-dev-2")) {
             xz(folder.resolve("topics/" + name + ".jsonl.xz"), topics(random, name));
         }
+        xz(folder.resolve("languages/more-sites.jsonl.xz"), topics(new Random(1), "more-sites"));
         StringBuilder recent = new StringBuilder("article,paragraph,label,site,subject,licence,text\n");
         for (int a = 0; a < 10; a++) {
             List<String> lines = List.of(

@@ -3,6 +3,7 @@ package org.parasift.bench.topic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.development.TopicDraw;
 import org.parasift.train.topic.TopicArticle;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicLabel;
@@ -41,6 +43,16 @@ public final class TopicRun {
     /** The same articles in English and many other languages. */
     public static final String TRANSLATIONS = "languages/ntrex-dev.jsonl.xz";
 
+    /** Scraped articles in other languages, whose topics are in a label file. */
+    public static final String SITES = "languages/sites-dev.jsonl.xz";
+
+    /** More articles like those of {@link #SITES}. */
+    public static final String MORE_SITES = "languages/more-sites.jsonl.xz";
+
+    static final String SITE_LABELS = "topics/development-sites.csv";
+
+    private static final String LABEL_COUNTS =
+            "Geopolitics | Geopolitics dropped | Borderline | Borderline dropped | Other | Other dropped | Not checked";
     private static final String COUNTS = "Articles | Dropped | Review | Kept | Fraction dropped";
     private static final List<Double> THRESHOLDS = List.of(0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6);
 
@@ -74,8 +86,16 @@ public final class TopicRun {
         TopicData development = TopicData.development(data);
         SortedMap<String, String> hashes = new TreeMap<>(development.hashes());
         List<Result> results = classify(development);
-        TopicData multilingual = TopicData.labelled(data.resolve(TopicData.MULTILINGUAL_DEVELOPMENT));
-        hashes.putAll(multilingual.hashes());
+        Path second = data.resolve(TopicData.SECOND_MULTILINGUAL_DEVELOPMENT);
+        Map<String, List<Result>> multilingual = new LinkedHashMap<>();
+        BiConsumer<String, TopicData> add = (name, set) -> {
+            hashes.putAll(set.hashes());
+            multilingual.put(name, classify(set));
+        };
+        add.accept("multi-dev", TopicData.labelled(data.resolve(TopicData.MULTILINGUAL_DEVELOPMENT)));
+        add.accept("multi-dev-2", TopicDraw.SAMPLED.read(second));
+        add.accept("sites-dev", TopicData.labelled(data.resolve(SITES), labels.resolve(SITE_LABELS)));
+        add.accept("more-sites", TopicData.labelled(data.resolve(MORE_SITES), labels.resolve(SITE_LABELS)));
         TopicData test = TopicData.test(data, labels);
         hashes.putAll(test.hashes());
         List<Result> tested = classify(test);
@@ -86,7 +106,8 @@ public final class TopicRun {
                 byThreshold(results),
                 checks(data, labels, hashes),
                 byInput(results),
-                byLanguage(classify(multilingual)),
+                bySet(multilingual, classify(TopicDraw.MISSED.read(second))),
+                byLanguage(multilingual.values().stream().flatMap(List::stream).toList()),
                 Translations.compare(data.resolve(TRANSLATIONS), text -> topic("", text), hashes));
         List<Topic> other = topics(tested, TopicLabel.OTHER);
         List<Topic> geopolitics = topics(tested, TopicLabel.GEOPOLITICS);
@@ -121,7 +142,7 @@ public final class TopicRun {
             add.accept("one keyword", withFewerKeywords(results, label, 1));
             add.accept("two keywords", withFewerKeywords(results, label, 2));
         }
-        String text = "Random English articles that were used neither in training nor for any setting. They come from"
+        String text = "Random English articles that were not trained on; settings were chosen on others. They come from"
                 + " the collections of the development set, and were model-labelled from title and lead without seeing"
                 + " predictions. The baselines keep articles with at least one or two of these word stems: "
                 + KEYWORDS + ". Intervals are exact binomial 95% intervals.";
@@ -221,22 +242,30 @@ public final class TopicRun {
         return new Table("Without a title", "The articles of `topics-dev`.", "Input | Label | " + COUNTS, rows);
     }
 
+    private static Table bySet(Map<String, List<Result>> sets, List<Result> missed) {
+        List<List<Object>> rows = new ArrayList<>();
+        sets.forEach((name, results) -> rows.add(labelCounts(name, results)));
+        rows.add(labelCounts("multi-dev-2, missed", missed));
+        String text = "No article was trained on, and the margins are computed from other articles. But all of these"
+                + " figures informed the settings of the weights and margins, so they are optimistically biased. Some"
+                + " articles of `multi-dev` were selected by their headline and are easier. The last row has articles"
+                + " that were collected because release 0.6.0 dropped them. Articles that are not checked are kept.";
+        return new Table("Other languages", text, "Set | " + LABEL_COUNTS, rows);
+    }
+
     private static Table byLanguage(List<Result> results) {
         List<List<Object>> rows = new ArrayList<>();
         results.stream()
                 .collect(
                         Collectors.groupingBy(result -> result.article().language(), TreeMap::new, Collectors.toList()))
-                .forEach((language, some) -> rows.add(languageRow(language, some)));
-        rows.add(languageRow("all", results));
-        String text = "The articles of `multi-dev`, which were never trained on but influenced the safety margin."
-                + " Some were selected by their headline and are easier. Articles that are not checked are kept.";
-        String columns = "Language | Geopolitics | Geopolitics dropped | Borderline | Borderline dropped | Other"
-                + " | Other dropped | Not checked";
-        return new Table("By language", text, columns, rows);
+                .forEach((language, some) -> rows.add(labelCounts(language, some)));
+        rows.add(labelCounts("all", results));
+        String text = "The four sets above, without the missed articles.";
+        return new Table("By language", text, "Language | " + LABEL_COUNTS, rows);
     }
 
-    private static List<Object> languageRow(String language, List<Result> results) {
-        List<Object> row = new ArrayList<>(List.of(language));
+    private static List<Object> labelCounts(String name, List<Result> results) {
+        List<Object> row = new ArrayList<>(List.of(name));
         for (TopicLabel label : TopicLabel.values()) {
             List<Topic> topics = topics(results, label);
             row.addAll(List.of(topics.size(), count(topics, Topic.Status.OFF_TOPIC)));

@@ -48,7 +48,7 @@ final class Translations {
         String text = "The articles of `ntrex-dev` (Federmann, Kocmi and Xin 2022) in each language in which any was"
                 + " checked. The last three columns count the dropped translations by the result for their English"
                 + " source; ideally, only the off-topic ones are dropped. No article was trained on, but they"
-                + " influenced the choice of languages and the safety margin.";
+                + " influenced the choice of languages and the extra margin of some.";
         String columns =
                 "Language | Articles | Checked | On-topic in English | Review in English | Off-topic in English";
         return new Table("Translations", text, columns, rows);

@@ -43,6 +43,9 @@ class TopicRunTest {
         Files.writeString(
                 data.resolve(TopicData.MULTILINGUAL_DEVELOPMENT),
                 json("other", RUSSIAN).replace("{", "{\"language\":\"ru\","));
+        Files.writeString(
+                data.resolve(TopicData.SECOND_MULTILINGUAL_DEVELOPMENT),
+                json("geopolitics", RUSSIAN).replace("{", "{\"draw\":\"missed\","));
         String header = "article,paragraph,label,subject,text\n";
         Files.writeString(
                 data.resolve(TopicRun.RECENT),
@@ -64,6 +67,9 @@ class TopicRunTest {
                 "article,subject\nwar,geopolitics\nquiet,borderline\nsport,other\ntrained,other\n");
 
         Files.createDirectory(data.resolve("languages"));
+        Files.copy(data.resolve(TopicData.MULTILINGUAL_DEVELOPMENT), data.resolve(TopicRun.SITES));
+        Files.writeString(data.resolve(TopicRun.MORE_SITES), pooled("unlabelled", RUSSIAN, false));
+        Files.writeString(data.resolve(TopicRun.SITE_LABELS), "article,subject\nx,borderline\n");
         Files.write(
                 data.resolve(TopicRun.TRANSLATIONS),
                 List.of(
@@ -86,8 +92,10 @@ class TopicRunTest {
                 .containsExactly("geopolitics 2 1 0 1", "borderline 1 0 1 0", "other 1 1 0 0");
         assertThat(rows(report.tables().get(4)))
                 .contains("fresh-articles.csv geopolitics 1 0 0 1", "articles-dev.csv borderline 1 1 0 0");
-        assertThat(rows(report.tables().get(6))).containsExactly("ru 0 0 0 0 1 1", "all 0 0 0 0 1 1");
-        assertThat(rows(report.tables().get(7))).containsExactly("rus 2 2 1 of 1 0 of 0", "all 2 3 2 1 of 1 0 of 0");
+        assertThat(rows(report.tables().get(6)))
+                .contains("multi-dev-2 0 0 0 0 0 0", "multi-dev-2, missed 1 1 0 0 0 0", "sites-dev 0 0 1 1 0 0");
+        assertThat(rows(report.tables().get(7))).containsExactly("ru 0 0 1 1 1 1", "all 0 0 1 1 1 1");
+        assertThat(rows(report.tables().get(8))).containsExactly("rus 2 2 1 of 1 0 of 0", "all 2 3 2 1 of 1 0 of 0");
         assertThat(report.finding()).contains("1 of 1 off-topic articles and 0 of 1 geopolitics");
     }
 

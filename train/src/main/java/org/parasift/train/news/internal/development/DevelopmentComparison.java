@@ -66,6 +66,7 @@ public record DevelopmentComparison(
                     new TemplateSet(MORE_SITES, MORE_ARTICLES),
                     new TopicSet("Topic, English", TopicData.DEVELOPMENT),
                     new TopicSet("Topic, other languages", TopicData.MULTILINGUAL_DEVELOPMENT),
+                    new TopicSet("Topic, more languages", TopicData.SECOND_MULTILINGUAL_DEVELOPMENT),
                     new ParagraphSet("Whole pages as text", "fresh-pages.csv", Rows.ALL),
                     new ScrapedSet("Scraped texts", "html/scraped-dev.jsonl.xz", "html/html-dev.jsonl.xz", 2),
                     PAGES),

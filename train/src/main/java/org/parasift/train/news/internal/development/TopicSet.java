@@ -21,7 +21,7 @@ import org.parasift.train.topic.TopicLabel;
 
 /**
  * Articles with topic labels, which measure the topic filter. Each article is one row, labelled {@code spam} if it is
- * off-topic. Borderline articles are not scored.
+ * off-topic. Borderline and {@linkplain TopicDraw#MISSED missed} articles are not scored.
  */
 record TopicSet(String title, String file) implements DevelopmentSet {
     @Override
@@ -47,7 +47,7 @@ record TopicSet(String title, String file) implements DevelopmentSet {
     }
 
     private static Corpus read(Path path) throws IOException {
-        TopicData data = TopicData.labelled(path);
+        TopicData data = TopicDraw.SAMPLED.read(path);
         String name = path.toString();
         List<Example> rows = data.articles().stream()
                 .filter(article -> article.label() != TopicLabel.BORDERLINE)
