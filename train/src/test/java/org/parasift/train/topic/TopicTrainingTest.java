@@ -11,6 +11,7 @@ import org.parasift.classify.TopicModel;
 import org.parasift.features.VectorTable;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.settings.Settings;
 
 class TopicTrainingTest {
     private static final String WAR = "Rebels and the militia broke the ceasefire near the river, residents said.";
@@ -55,7 +56,14 @@ class TopicTrainingTest {
 
     @Test
     void unseenWordsInheritTheWeightOfTheirGroup() {
-        assertThat(probability("Insurgents and separatists backed the junta.")).isGreaterThan(0.55);
+        // The default class weight is tuned to the real articles, so this fixture sets its own.
+        Settings settings = Settings.defaults().with("seed", 1).with("topic.geopolitics-weight", 2);
+        TopicModel grouped = TopicTraining.fit(articles(), settings);
+        TopicModel ungrouped = TopicTraining.fit(articles(), settings.with("topic.words.group-scale", 0));
+        String unseen = "Insurgents and separatists backed the junta.";
+        assertThat(topic(grouped, unseen).probability().orElseThrow()).isGreaterThan(0.6);
+        assertThat(probability(unseen))
+                .isGreaterThan(topic(ungrouped, unseen).probability().orElseThrow());
         assertThat(probability("The bowler took a wicket in that innings.")).isLessThan(0.4);
     }
 
