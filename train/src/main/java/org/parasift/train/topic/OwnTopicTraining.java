@@ -189,7 +189,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         return Math.floor(threshold * 10_000) / 10_000;
     }
 
-    /** Warns if the model checks fewer languages than the built-in one. */
+    /** Warns if the model does not check all of {@code topic.languages}. */
     private Optional<String> languageWarning(TopicModel topic) {
         List<String> checked = topic.languages();
         if (checked.isEmpty()) {
