@@ -49,6 +49,13 @@ class CloseLanguagesTest {
     }
 
     @Test
+    void fineTuningAndSavingKeepTheGroups() {
+        Model tuned = model(GROUPS).fineTuned(FineTuning.of(1, 0.1, new long[0], new double[0], false));
+        Model read = ModelFile.parse(ModelFile.bytes(tuned));
+        assertThat(topic(read, INDONESIAN_OR_MALAY)).isEqualTo(topic(model(GROUPS), INDONESIAN_OR_MALAY));
+    }
+
+    @Test
     void modelsWithoutGroupsKeepTheirResults() {
         assertThat(topic(model(Map.of("id", -5.0, "ms", -5.0)), INDONESIAN_OR_MALAY))
                 .isEqualTo(Topic.NOT_CHECKED);
