@@ -18,7 +18,7 @@ import org.parasift.train.internal.settings.Settings;
  * lowest scores of all languages together set a common margin.
  */
 final class LanguageMargins {
-    /** The members of a group share their articles, and a text that could be in any of them gets the first one's margin. */
+    /** The members of a group share their articles, and a text that could be in any of them gets their largest margin. */
     private static final List<LanguageGroup> RELATIVES =
             List.of(LanguageGroup.parse("id+ms"), LanguageGroup.parse("sr+hr+bs"));
 
@@ -50,7 +50,9 @@ final class LanguageMargins {
                 margins.put(language, common + offset + (extra.contains(language) ? extraMargin : 0)));
         for (LanguageGroup group : RELATIVES) {
             if (languages.containsAll(group.members())) {
-                margins.put(group.code(), margins.getOrDefault(group.members().get(0), common));
+                for (String member : group.members()) {
+                    margins.merge(group.code(), margins.getOrDefault(member, common), Math::max);
+                }
             }
         }
         return margins;

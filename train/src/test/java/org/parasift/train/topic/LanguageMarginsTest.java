@@ -56,6 +56,13 @@ class LanguageMarginsTest {
     }
 
     @Test
+    void aGroupHasTheLargestMarginOfItsMembers() {
+        add(30, "id", 1);
+        assertThat(LanguageMargins.select(scores, SETTINGS))
+                .containsAllEntriesOf(Map.of("id", 0.0, "ms", 1.0, "id+ms", 1.0));
+    }
+
+    @Test
     void extremeThresholdsGiveFiniteMargins() {
         add(1, "de", 1);
         for (int threshold : List.of(0, 1)) {
