@@ -142,7 +142,8 @@ public final class TopicRun {
             add.accept("one keyword", withFewerKeywords(results, label, 1));
             add.accept("two keywords", withFewerKeywords(results, label, 2));
         }
-        String text = "Random English articles that were not trained on; settings were chosen on others. They come from"
+        String text = "Random English articles that were not trained on. Three settings were revised after an"
+                + " earlier candidate had been scored on them, so the figures are slightly optimistic. They come from"
                 + " the collections of the development set, and were model-labelled from title and lead without seeing"
                 + " predictions. The baselines keep articles with at least one or two of these word stems: "
                 + KEYWORDS + ". Intervals are exact binomial 95% intervals.";
