@@ -118,7 +118,7 @@ class CompareDevelopmentTest {
             assertThat(metric(set, "on-topic recall").path("conclusion").asText())
                     .isEqualTo("undecided");
         }
-        assertThat(result.path("sets")).hasSize(27);
+        assertThat(result.path("sets")).hasSize(28);
         assertThat(result.path("speed").findValuesAsText("unit")).containsExactly("MB/s", "MB/s", "ms");
     }
 
