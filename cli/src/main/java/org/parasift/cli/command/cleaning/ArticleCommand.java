@@ -22,6 +22,8 @@ import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.command.options.SingleOutputOption.FilesBody;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.internal.folder.StagedFile;
+import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.internal.markup.MarkupChoice;

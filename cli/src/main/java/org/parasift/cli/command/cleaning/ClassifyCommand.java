@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.internal.run.DocumentRun;
+import org.parasift.cli.internal.run.LineRun;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;

@@ -15,6 +15,16 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.internal.MarkdownOption;
+import org.parasift.cli.internal.client.ClientBatches;
+import org.parasift.cli.internal.folder.FolderTarget;
+import org.parasift.cli.internal.folder.InPlaceCleaning;
+import org.parasift.cli.internal.folder.ReplacementPlan;
+import org.parasift.cli.internal.folder.StagedFiles;
+import org.parasift.cli.internal.recovery.RecoveryFiles;
+import org.parasift.cli.internal.recovery.Rejects;
+import org.parasift.cli.internal.run.ColumnScan;
+import org.parasift.cli.internal.run.DocumentRun;
+import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
@@ -139,7 +149,7 @@ public final class CleanCommand extends ArticleCommand {
     @Mixin
     private final ReportOption report = new ReportOption();
 
-    /** Lets the Python package use one process for all its calls: this field holds a record's {@link ClientRequest}. */
+    /** Lets the Python package use one process for all its calls: this field holds a record's {@code ClientRequest}. */
     @Option(
             names = {"--request-field", "--classify-field"},
             hidden = true)

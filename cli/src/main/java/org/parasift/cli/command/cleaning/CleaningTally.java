@@ -7,6 +7,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.cli.command.cleaning.CleanedRecord.Reported;
 import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.internal.recovery.Rejects;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.io.document.Document;
 import org.parasift.train.report.CleaningReport;

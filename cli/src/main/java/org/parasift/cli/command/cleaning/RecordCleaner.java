@@ -7,6 +7,8 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.internal.duplicate.MinHash;
 import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.internal.client.ClientBatches;
+import org.parasift.cli.internal.client.ClientRequest;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.CleanedRecords;

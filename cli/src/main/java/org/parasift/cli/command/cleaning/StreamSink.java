@@ -2,6 +2,7 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;

@@ -15,6 +15,8 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.internal.run.DocumentRun;
+import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.document.Document;

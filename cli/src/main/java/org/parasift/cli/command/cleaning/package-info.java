@@ -1,9 +1,15 @@
 /**
  * The commands that apply a model to articles: {@code clean}, {@code templates}, {@code classify}, {@code predict},
- * {@code explain} and {@code restore}. Start with
- * {@link org.parasift.cli.command.cleaning.CleanCommand}; {@code DocumentRun} reads the input and distributes it to threads.
- * {@code clean} and {@code restore} replace the files of a folder through {@code StagedFiles} and its {@code ReplacementPlan}.
- * {@code RecoveryFiles} secures the log and the rejects before that.
+ * {@code explain} and {@code restore}. Start with {@link org.parasift.cli.command.cleaning.CleanCommand}, then read
+ * {@code RecordCleaner}, {@code StreamSink} and {@code FolderSink}. The commands build on these packages:
+ *
+ * <ul>
+ *   <li>{@link org.parasift.cli.internal.run}: reading the input and distributing it to threads
+ *   <li>{@link org.parasift.cli.internal.folder}: output folders and cleaning in place
+ *   <li>{@link org.parasift.cli.internal.recovery}: the log and the rejects
+ *   <li>{@link org.parasift.cli.internal.client}: the Python client's protocol
+ *   <li>{@link org.parasift.cli.internal.explain}: the text that {@code explain} prints
+ * </ul>
  *
  * <p>Internal: not part of the API.
  */

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.client;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,27 +15,27 @@ import org.parasift.train.io.JsonWriter;
  * Checks the sites in each batch of a client against the template file. The batches of several threads or generators may be
  * interleaved, so each has a name. Thread-safe.
  */
-final class ClientBatches {
+public final class ClientBatches {
     private final TemplateCoverage coverage;
     private final Map<String, SiteMatches> open = new HashMap<>();
 
     /** The warnings on the file itself, which the first batch to end receives. */
     private final List<String> unreported;
 
-    ClientBatches(TemplateCoverage coverage, List<String> fileWarnings) {
+    public ClientBatches(TemplateCoverage coverage, List<String> fileWarnings) {
         this.unreported = new ArrayList<>(fileWarnings);
         this.coverage = coverage;
     }
 
     /** Counts an article of a batch, unless its text is missing. */
-    synchronized void add(String batch, Document.Text text) {
+    public synchronized void add(String batch, Document.Text text) {
         if (!text.article().paragraphs().isEmpty()) {
             open.computeIfAbsent(batch, absent -> new SiteMatches()).add(text.templateSiteSupplier(), coverage.sites());
         }
     }
 
     /** Ends a batch whose articles have all been answered, and returns its warnings as a line of JSON. */
-    synchronized String end(String batch) {
+    public synchronized String end(String batch) {
         SiteMatches matches = Objects.requireNonNullElseGet(open.remove(batch), SiteMatches::new);
         List<JsonWriter> warnings = Stream.concat(unreported.stream(), coverage.warnings(matches).stream())
                 .map(warning -> new JsonWriter().put("message", warning))

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.explain;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,8 +15,8 @@ import org.parasift.io.document.Document;
  *
  * @param requested the labels to explain; if empty, the predicted ones, or else the most probable one
  */
-record LabelExplanations(MultiLabelClassifier classifier, List<String> requested, ContributionList list) {
-    String of(Document.Text document) {
+public record LabelExplanations(MultiLabelClassifier classifier, List<String> requested, ContributionList list) {
+    public String of(Document.Text document) {
         String text = document.article().text();
         MultiLabelPrediction prediction = classifier.predict(text);
         StringBuilder out = new StringBuilder(document.id() + ": " + text + "\n");

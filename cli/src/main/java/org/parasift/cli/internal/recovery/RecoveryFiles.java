@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.recovery;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,14 +21,14 @@ import org.parasift.train.io.AtomicFile;
  * @param rejects null without {@code --rejects}
  * @param first the index of the first of these files among the run's {@link OutputFiles}
  */
-record RecoveryFiles(
+public record RecoveryFiles(
         Console console, @Nullable Path log, @Nullable Rejects rejects, int first) {
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return log == null && rejects == null;
     }
 
     /** Returns the files to open with the output. */
-    List<Path> paths() {
+    public List<Path> paths() {
         List<Path> paths = new ArrayList<>();
         if (log != null && !OptionValues.isDash(log)) {
             paths.add(log);
@@ -40,7 +40,7 @@ record RecoveryFiles(
     }
 
     /** Limits the files to those who can read the inputs. Call it before they are opened. */
-    void restrictTo(List<String> inputs) throws IOException {
+    public void restrictTo(List<String> inputs) throws IOException {
         if (isEmpty()) {
             return;
         }
@@ -54,7 +54,7 @@ record RecoveryFiles(
     }
 
     /** Connects the rejects to their file, or opens their folder. */
-    void open(@Nullable OutputFiles files) throws IOException {
+    public void open(@Nullable OutputFiles files) throws IOException {
         if (rejects != null) {
             rejects.open(files, first + paths().size() - 1);
         }
@@ -62,7 +62,7 @@ record RecoveryFiles(
 
     /** Returns the output for removed spans, or null without a log. */
     @Nullable
-    RecordOutput spans(@Nullable OutputFiles files) {
+    public RecordOutput spans(@Nullable OutputFiles files) {
         if (log == null) {
             return null;
         }
@@ -70,7 +70,7 @@ record RecoveryFiles(
     }
 
     /** Does everything that must precede the completion of the output files. */
-    void finish(@Nullable OutputFiles files, boolean replacesInput) throws IOException {
+    public void finish(@Nullable OutputFiles files, boolean replacesInput) throws IOException {
         if (rejects != null) {
             rejects.end(replacesInput);
         }

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.recovery;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * Writes off-topic articles, and those that could not be cleaned, unchanged for {@code --rejects}. A file has the format that its name selects, or else that of the first
  * article. A folder gets one file per article.
  */
-final class Rejects implements Closeable {
+public final class Rejects implements Closeable {
     private static final String UNSUPPORTED = "XLS[XM]?|ODS|PARQUET|X?HTML?|XML|RSS|ATOM|WARC|WET|MHT(ML)?|EML";
 
     private final Path path;
@@ -37,7 +37,7 @@ final class Rejects implements Closeable {
     private RecordOutput out = new RecordOutput(OutputStream.nullOutputStream(), "");
     private JsonArray array = new JsonArray(false, false);
 
-    Rejects(CommandSpec command, String name) {
+    public Rejects(CommandSpec command, String name) {
         path = Path.of(name);
         isFolder = OptionValues.isFolder(name) || Files.isDirectory(path);
         csvSafe = command.findOption("--csv-safe").getValue();
@@ -48,7 +48,7 @@ final class Rejects implements Closeable {
     }
 
     /** Returns the file, or empty for a folder. */
-    Optional<Path> file() {
+    public Optional<Path> file() {
         return isFolder ? Optional.empty() : Optional.of(path);
     }
 
@@ -68,16 +68,16 @@ final class Rejects implements Closeable {
     }
 
     /** Returns whether the file may be a table, whose columns should be announced with {@link #expect}. */
-    boolean mayBeTable() {
+    public boolean mayBeTable() {
         return !isFolder && (named == null || named == OutputFormat.CSV || named == OutputFormat.TSV);
     }
 
-    void expect(Document.Text text) {
+    public void expect(Document.Text text) {
         records(text).expect(text);
     }
 
     /** Receives every article in order, since a table gets its header even if none is rejected. */
-    void write(Document.Text text, boolean rejected, OverwriteGuard guard) throws IOException {
+    public void write(Document.Text text, boolean rejected, OverwriteGuard guard) throws IOException {
         if (folder == null) {
             out.write(array.next(records(text).next(text, rejected)));
         } else if (rejected) {
@@ -86,7 +86,7 @@ final class Rejects implements Closeable {
     }
 
     /** Receives an article that an interrupted run has finished. */
-    void skip(Document.Text text) throws IOException {
+    public void skip(Document.Text text) throws IOException {
         if (folder == null) {
             records(text).next(text, false);
         } else {

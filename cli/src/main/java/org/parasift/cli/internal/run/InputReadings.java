@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.run;
 
 import java.io.Closeable;
 import java.io.FilterInputStream;
@@ -23,7 +23,7 @@ import org.parasift.train.io.TableRow;
  * Opens a command's input, once or repeatedly. Repeated readings parse a small input only once, and copy standard input to a
  * temporary file. Not thread-safe.
  */
-final class InputReadings implements Closeable {
+public final class InputReadings implements Closeable {
     /** The estimated bytes of an object with its header and reference, such as a paragraph or an element. */
     private static final int OBJECT_BYTES = 100;
 
@@ -40,7 +40,7 @@ final class InputReadings implements Closeable {
     private record Recording(List<Document> records, Documents reader) {}
 
     /** One pass over the records. */
-    interface Reading extends Closeable {
+    public interface Reading extends Closeable {
         boolean hasNext();
 
         Document next();
@@ -60,12 +60,12 @@ final class InputReadings implements Closeable {
     }
 
     /** Streams the input without keeping anything. */
-    static InputReadings streaming(Console console, InputOptions input) {
+    public static InputReadings streaming(Console console, InputOptions input) {
         return new InputReadings(console, input, false, 0);
     }
 
     /** Makes the input readable any number of times, keeping its records if they fit in an eighth of the heap. */
-    static InputReadings repeated(Console console, InputOptions input) {
+    public static InputReadings repeated(Console console, InputOptions input) {
         return repeated(console, input, Runtime.getRuntime().maxMemory() / 8);
     }
 
@@ -83,7 +83,7 @@ final class InputReadings implements Closeable {
     }
 
     /** Starts at the first record. */
-    Reading open() throws IOException {
+    public Reading open() throws IOException {
         if (recording != null) {
             return new Replay(recording);
         }

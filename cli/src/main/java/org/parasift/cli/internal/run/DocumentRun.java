@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.run;
 
 import java.io.IOException;
 import java.util.EnumMap;
@@ -30,9 +30,9 @@ import org.parasift.train.io.TableRow;
  * Reads and processes documents, and writes the results in input order, so the output is the same for any number of threads. Also
  * shows progress and counts records. Used by all commands that write one record per input record.
  */
-final class DocumentRun {
+public final class DocumentRun {
     /** Receives finished records in order. */
-    interface Sink<R> {
+    public interface Sink<R> {
         void write(Document document, R record) throws IOException;
 
         /** Receives an article that was read but could not be processed, before its failure is written. */
@@ -71,7 +71,7 @@ final class DocumentRun {
      * @param rescue the ids to warn about if no record has them
      * @param files counts the records so that the run can be resumed; null if the output is not a file
      */
-    DocumentRun(
+    public DocumentRun(
             Console console,
             InputOptions input,
             Rescue rescue,
@@ -86,25 +86,25 @@ final class DocumentRun {
     }
 
     /** Takes the records from an input that is also read by others. */
-    DocumentRun from(InputReadings shared) {
+    public DocumentRun from(InputReadings shared) {
         readings = shared;
         return this;
     }
 
     /** Passes the site of every article to a check, including the articles that an interrupted run has finished. */
-    DocumentRun checking(TemplateCoverage coverage) {
+    public DocumentRun checking(TemplateCoverage coverage) {
         observer = text -> coverage.add(text.templateSiteSupplier());
         return this;
     }
 
     /** Sets whether the output replaces the input. A failed record then ends the run, because it would be lost. */
-    DocumentRun replacingInput(boolean replaces) {
+    public DocumentRun replacingInput(boolean replaces) {
         replacesInput = replaces;
         return this;
     }
 
     /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
-    <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
+    public <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
         try (progress;
                 InputReadings.Reading documents = readings.open();
                 OrderedTasks<Done<R>> tasks =
@@ -124,12 +124,12 @@ final class DocumentRun {
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
     }
 
-    long records() {
+    public long records() {
         return records;
     }
 
     /** Estimates the memory and work that a record needs, in chars. */
-    static long size(Document document) {
+    public static long size(Document document) {
         if (!(document instanceof Document.Text text)) {
             return ((Document.Failed) document).source().length();
         }
@@ -148,7 +148,7 @@ final class DocumentRun {
     }
 
     /** Enables the final summary of count, layout and speed, printed if there are several records. */
-    void sum() {
+    public void sum() {
         if (records > 1 || console.isTalkOnTerminal()) {
             String details = details();
             console.counts().tell(details.isEmpty() ? "" : "; " + details);
@@ -156,12 +156,12 @@ final class DocumentRun {
     }
 
     /** Returns whether the only record failed, in which case its error says everything. */
-    boolean isSingleFailure() {
+    public boolean isSingleFailure() {
         return records == 1 && failed == 1;
     }
 
     /** Describes the layout of plain text and the speed of a long run; empty if there is neither. */
-    String details() {
+    public String details() {
         StringJoiner found = new StringJoiner(", ", "plain text with ", "").setEmptyValue("");
         layouts.forEach((layout, count) ->
                 found.add(layout.words() + (layouts.size() > 1 ? " " + Figures.grouped(count) : "")));
@@ -240,7 +240,7 @@ final class DocumentRun {
     }
 
     /** Counts a record that could not be processed. */
-    void fail(String reason) {
+    public void fail(String reason) {
         failed++;
         console.counts().fail(reason);
         console.complain(reason);

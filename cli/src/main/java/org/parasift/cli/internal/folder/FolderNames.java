@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +19,7 @@ import org.parasift.io.document.ReadOptions;
  * Chooses each record's file for {@code --out-dir}. A file that is cleaned in place keeps its name, and any other is named after the
  * record's id. Thread-safe.
  */
-final class FolderNames {
+public final class FolderNames {
     private final Path folder;
     private final OutputFolder files;
     private final ReadOptions options;
@@ -35,16 +35,16 @@ final class FolderNames {
      * @param inPlace whether this is the record's own source, which may be replaced
      * @param obstacle why the source cannot be replaced, if it is in the folder
      */
-    record Name(String path, boolean inPlace, Optional<String> obstacle) {}
+    public record Name(String path, boolean inPlace, Optional<String> obstacle) {}
 
-    FolderNames(Path folder, OutputFolder files, ReadOptions options, OutputFormat format) {
+    public FolderNames(Path folder, OutputFolder files, ReadOptions options, OutputFormat format) {
         this.folder = folder;
         this.files = files;
         this.options = options;
         this.format = format;
     }
 
-    Name of(Document document) {
+    public Name of(Document document) {
         String byId = byId(document);
         if (!(document instanceof Document.Text text) || text.origin().file().equals(Documents.STANDARD_INPUT)) {
             return new Name(byId, false, Optional.empty());

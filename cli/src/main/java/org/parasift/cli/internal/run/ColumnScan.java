@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.run;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,14 +12,14 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 
 /** Finds the columns of a table output before it is written, because later records may have more than the first. */
-final class ColumnScan {
+public final class ColumnScan {
     private static final Set<Format> FIXED_COLUMNS =
             Set.of(Format.CSV, Format.TSV, Format.PARQUET, Format.WARC, Format.LINES);
 
     private ColumnScan() {}
 
     /** Reads the input once in advance. Does nothing for a pipe, or for one file whose records all have the same columns. */
-    static void run(InputReadings readings, InputOptions input, Consumer<Document> expect) throws IOException {
+    public static void run(InputReadings readings, InputOptions input, Consumer<Document> expect) throws IOException {
         List<String> names = input.names();
         Predicate<Path> rereadable = path -> Files.isRegularFile(path) || Files.isDirectory(path);
         if (names.contains("-") || !names.stream().map(Path::of).allMatch(rereadable)) {

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.recovery;
 
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -24,9 +24,9 @@ import org.parasift.train.io.IoMessages;
  *
  * @param command describes the run that staged the content
  */
-record ReplacementPlan(Path folder, String command, List<StagedFile> files) {
+public record ReplacementPlan(Path folder, String command, List<StagedFile> files) {
     /** Returns the plan of a run that was interrupted while it replaced files. */
-    static Optional<ReplacementPlan> interrupted(Path folder) throws IOException {
+    public static Optional<ReplacementPlan> interrupted(Path folder) throws IOException {
         List<String> lines = StagingFolder.lines(new StagingFolder(folder).plan());
         return lines.isEmpty()
                 ? Optional.empty()
@@ -34,17 +34,17 @@ record ReplacementPlan(Path folder, String command, List<StagedFile> files) {
     }
 
     /** Returns whether {@code restore} made this plan, rather than {@code clean}. */
-    boolean isRestore() {
+    public boolean isRestore() {
         return command.startsWith("restore ");
     }
 
     /** Tells the user how to finish this plan. */
-    String hint() {
+    public String hint() {
         return isRestore() ? "repeat the restore command" : "add --resume";
     }
 
     /** Replaces the files and deletes the staged content. A file that has been edited since is left alone, and reported. */
-    void apply() throws IOException {
+    public void apply() throws IOException {
         StagingFolder staging = new StagingFolder(folder);
         if (!files.isEmpty() && !Files.exists(staging.plan())) {
             write(staging.plan());

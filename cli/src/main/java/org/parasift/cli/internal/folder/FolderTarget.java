@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.cleaning.FolderNames.Name;
 import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.train.corpus.InputException;
@@ -19,7 +19,7 @@ import org.parasift.train.corpus.InputException;
  * The folder of {@code clean --out-dir}, and what an interrupted run has left in it. Files that are cleaned in place are {@linkplain
  * StagedFiles staged}. If the folder is itself an input, new files are staged too, because a resumed run would read them.
  */
-final class FolderTarget implements Closeable {
+public final class FolderTarget implements Closeable {
     private final Path path;
     private final String suffix;
     private final List<String> inputs;
@@ -42,7 +42,7 @@ final class FolderTarget implements Closeable {
     private StagedFiles staged;
 
     /** Opens and locks a folder whose new files get the given suffix, and are determined by the given settings. */
-    FolderTarget(Path path, String suffix, List<String> inputs, String settings) throws IOException {
+    public FolderTarget(Path path, String suffix, List<String> inputs, String settings) throws IOException {
         this.path = path;
         this.suffix = suffix;
         this.inputs = List.copyOf(inputs);
@@ -58,12 +58,12 @@ final class FolderTarget implements Closeable {
     }
 
     /** Returns whether an interrupted run has replaced only some files of a folder. */
-    static boolean isPartlyReplaced(Path folder) {
+    public static boolean isPartlyReplaced(Path folder) {
         return new LegacyInPlaceRun(folder).isPartlyApplied() || Files.exists(new StagingFolder(folder).plan());
     }
 
     /** Replaces the remaining files of such a run, which must have had the same command. */
-    void finishReplacing(String command) throws IOException {
+    public void finishReplacing(String command) throws IOException {
         legacy.finish();
         Optional<ReplacementPlan> plan = ReplacementPlan.interrupted(path);
         if (plan.isPresent()) {
@@ -86,7 +86,7 @@ final class FolderTarget implements Closeable {
      * @param checkpointed the log and the rejects file, or null if there are none
      * @param writesOthers whether the run has a log or rejects, to which an existing file has contributed nothing
      */
-    void recall(boolean resume, boolean anyway, @Nullable OutputFiles checkpointed, boolean writesOthers)
+    public void recall(boolean resume, boolean anyway, @Nullable OutputFiles checkpointed, boolean writesOthers)
             throws IOException {
         resumesByFile = resume && checkpointed == null;
         keepsFiles = resume && !writesOthers;
@@ -141,7 +141,7 @@ final class FolderTarget implements Closeable {
     }
 
     /** Starts or continues a run after {@link #recall}, and returns its staging area, which the caller closes. */
-    StagedFiles begin(String command) throws IOException {
+    public StagedFiles begin(String command) throws IOException {
         staged = StagedFiles.open(path, command, resumesByFile || resumesByCount);
         if (resumesByFile) {
             legacy.migrateJournal(staged);
@@ -155,33 +155,33 @@ final class FolderTarget implements Closeable {
         return staged;
     }
 
-    Path path() {
+    public Path path() {
         return path;
     }
 
-    OutputFolder files() {
+    public OutputFolder files() {
         return files;
     }
 
     /** Returns whether the folder itself is one of the inputs. */
-    boolean isInput() {
+    public boolean isInput() {
         return isInput;
     }
 
     /** Returns whether the run works in place, so that an earlier log may have the only copy of some text. */
-    boolean replacesInput() {
+    public boolean replacesInput() {
         return replacesInput;
     }
 
     /** Returns whether an interrupted run without a checkpoint has finished a file. Thread-safe. */
-    boolean isFinished(Name name) throws IOException {
+    public boolean isFinished(Name name) throws IOException {
         return isStaged(name)
                 ? resumesByFile && staged.isStaged(name.path())
                 : keepsFiles && settings.isFinished(name.path());
     }
 
     /** Keeps the result of a record that an interrupted run has finished. Returns false if there is none to apply. */
-    boolean keep(Name name) throws IOException {
+    public boolean keep(Name name) throws IOException {
         if (name.inPlace() && !staged.isContinued()) {
             throw new IOException(path + ": the files that the interrupted run staged are missing"
                     + " (start again without --resume)");
@@ -191,7 +191,7 @@ final class FolderTarget implements Closeable {
     }
 
     /** Writes or stages a file. Returns false if the file already has other content under another name. */
-    boolean write(Name name, byte[] content) throws IOException {
+    public boolean write(Name name, byte[] content) throws IOException {
         replacesInput |= name.inPlace();
         if (isStaged(name)) {
             return staged.add(name.path(), content);

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

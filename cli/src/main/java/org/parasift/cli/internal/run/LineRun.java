@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.run;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import org.parasift.train.io.TextDecoder;
  * Writes a label for each line of input. For speed, it processes batches of 256 kB without allocating an object per text. A line
  * that cannot be classified gives {@value PredictionRecords#ERROR}. The output is the same for any number of threads.
  */
-final class LineRun {
+public final class LineRun {
     private final Console console;
     private final InputOptions input;
     private final List<byte[]> labels;
@@ -49,7 +49,7 @@ final class LineRun {
         }
     }
 
-    LineRun(Console console, InputOptions input, ParagraphClassifier classifier) {
+    public LineRun(Console console, InputOptions input, ParagraphClassifier classifier) {
         this.console = console;
         this.input = input;
         this.labels = classifier.model().labels().stream()
@@ -59,7 +59,7 @@ final class LineRun {
     }
 
     /** Labels all lines and returns the exit code. */
-    int run(RecordOutput out, @Nullable OutputFiles files) throws IOException {
+    public int run(RecordOutput out, @Nullable OutputFiles files) throws IOException {
         long skip = files == null ? 0 : files.records();
         failed = files == null ? 0 : files.failed();
         records = skip;

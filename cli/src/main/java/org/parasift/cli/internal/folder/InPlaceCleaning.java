@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.ReadOptions;
 
 /** Decides whether cleaned output may replace its input: only if nothing but boilerplate would be lost. */
-final class InPlaceCleaning {
+public final class InPlaceCleaning {
     static final String OTHER_FORMAT = "the output has another format";
 
     private InPlaceCleaning() {}
@@ -23,7 +23,7 @@ final class InPlaceCleaning {
      *
      * @param singleRecord whether the output holds only one of the file's records
      */
-    static Optional<String> obstacle(String file, ReadOptions options, OutputFormat to, boolean singleRecord)
+    public static Optional<String> obstacle(String file, ReadOptions options, OutputFormat to, boolean singleRecord)
             throws IOException {
         if (file.toLowerCase(Locale.ROOT).matches(".*\\.(gz|zst|xz|br)")) {
             return Optional.of("it is compressed");

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -23,7 +23,7 @@ import java.util.zip.CheckedInputStream;
  * @param after the checksum of the new content
  * @param name the path of the file to replace, relative to the folder
  */
-record StagedFile(int number, String before, String after, String name) {
+public record StagedFile(int number, String before, String after, String name) {
     private static final String NO_FILE = "-";
     private static final Pattern LINE = Pattern.compile("(\\d{1,9}) (\\S+) (\\S+) ([\\w.*+%-]+);");
 
@@ -48,14 +48,14 @@ record StagedFile(int number, String before, String after, String name) {
     }
 
     /** Returns the length and CRC of some content. */
-    static String checksum(byte[] content) {
+    public static String checksum(byte[] content) {
         CRC32C sum = new CRC32C();
         sum.update(content);
         return content.length + ":" + Long.toHexString(sum.getValue());
     }
 
     /** Returns the length and CRC of a file's content, or a dash if there is no such file. */
-    static String checksum(Path file) throws IOException {
+    public static String checksum(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return NO_FILE;
         }

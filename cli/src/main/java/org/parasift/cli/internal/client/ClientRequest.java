@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ import org.parasift.train.io.Notices;
  * @param endsBatch whether the record has no article and asks for the warnings on its batch
  * @param compare whether to apply {@code --mark-duplicates} to the text without cleaning it
  */
-record ClientRequest(
+public record ClientRequest(
         boolean classify,
         boolean details,
         boolean page,
@@ -38,10 +38,10 @@ record ClientRequest(
         String batch,
         boolean endsBatch,
         boolean compare) {
-    static final ClientRequest CLEAN = new ClientRequest(false, false, false, false, "", false, false);
+    public static final ClientRequest CLEAN = new ClientRequest(false, false, false, false, "", false, false);
 
     /** Reads the request in a field of a record. A record without one is cleaned. */
-    static ClientRequest in(Document.Text record, String field) {
+    public static ClientRequest in(Document.Text record, String field) {
         return record.origin()
                 .json()
                 .filter(json -> json.line().contains('"' + field + '"')) // avoids parsing again
@@ -61,7 +61,7 @@ record ClientRequest(
     }
 
     /** Returns the article that a record holds. A page without text gives an article without paragraphs. */
-    Document.Text article(Document.Text record, InputOptions input) {
+    public Document.Text article(Document.Text record, InputOptions input) {
         if (!page) {
             return record;
         }

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,7 +20,7 @@ import org.parasift.train.io.AtomicFile;
  *   <li>{@code .parasift.applying}: exists while that content is being copied over the files.
  * </ul>
  */
-record LegacyInPlaceRun(Path folder) {
+public record LegacyInPlaceRun(Path folder) {
     private Path journal() {
         return folder.resolve(".parasift.resume");
     }
@@ -80,7 +80,7 @@ record LegacyInPlaceRun(Path folder) {
     }
 
     /** Deletes all three. */
-    void delete() throws IOException {
+    public void delete() throws IOException {
         for (Path path : stagedChildrenFirst()) {
             Files.delete(path);
         }

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -28,7 +28,7 @@ import org.parasift.train.io.IoMessages;
  * <p>The content waits in a hidden subfolder that only the user can read. Its file {@code index} has the command, followed by one
  * {@link StagedFile} per line. Nothing is flushed before {@link #prepare}, so a resumed run verifies the checksums.
  */
-final class StagedFiles implements Closeable {
+public final class StagedFiles implements Closeable {
     private final Path folder;
     private final StagingFolder staging;
     private final String command;
@@ -55,7 +55,7 @@ final class StagedFiles implements Closeable {
      * @param command describes everything that determines the new content
      * @param resume whether to keep what the same command has staged
      */
-    static StagedFiles open(Path folder, String command, boolean resume) throws IOException {
+    public static StagedFiles open(Path folder, String command, boolean resume) throws IOException {
         StagedFiles opened = new StagedFiles(folder, oneLine(command));
         List<String> lines = resume ? StagingFolder.lines(opened.staging.index()) : List.of();
         opened.continued = !lines.isEmpty() && lines.get(0).equals(opened.command);
@@ -107,7 +107,7 @@ final class StagedFiles implements Closeable {
     }
 
     /** Stages the new content of a file. Returns false if the file already has other content under another name, such as a link. */
-    boolean add(String name, byte[] content) throws IOException {
+    public boolean add(String name, byte[] content) throws IOException {
         Path file = folder.resolve(name);
         if (AtomicFile.isDevice(file)) {
             AtomicFile.write(file, out -> out.write(content));
@@ -136,7 +136,7 @@ final class StagedFiles implements Closeable {
     }
 
     /** Flushes the new content to disk. Throws if a file has changed since it was staged. */
-    ReplacementPlan prepare() throws IOException {
+    public ReplacementPlan prepare() throws IOException {
         close();
         List<StagedFile> changes = new ArrayList<>();
         for (StagedFile file : files.values()) {
@@ -153,7 +153,7 @@ final class StagedFiles implements Closeable {
     }
 
     /** Deletes the staged content. */
-    void discard() throws IOException {
+    public void discard() throws IOException {
         close();
         staging.delete();
     }

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.run;
 
 import java.io.Flushable;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * the submitting thread, so a small input, or a record that is piped in alone, involves no other thread. A task that is large
  * relative to the heap also runs there, alone, so that more threads do not need more memory for it.
  */
-final class OrderedTasks<R> implements AutoCloseable {
+public final class OrderedTasks<R> implements AutoCloseable {
     /** The total size of the tasks in a batch, in chars: about 3 ms of work. */
     private static final int BATCH = 32 << 10;
 
@@ -42,20 +42,20 @@ final class OrderedTasks<R> implements AutoCloseable {
     private @Nullable ExecutorService workers;
     private @Nullable Exception failure;
 
-    interface Sink<R> {
+    public interface Sink<R> {
         void accept(R result) throws IOException;
     }
 
     private record Batch<R>(CompletableFuture<List<R>> results, long size) {}
 
     /** With one thread, all tasks run on the caller's. */
-    OrderedTasks(int threads, Sink<R> sink) {
+    public OrderedTasks(int threads, Sink<R> sink) {
         this.threads = threads;
         this.sink = sink;
     }
 
     /** Adds a task whose input has about {@code size} chars. */
-    void submit(long size, Supplier<R> task) throws IOException {
+    public void submit(long size, Supplier<R> task) throws IOException {
         rethrow();
         if (threads == 1 || size > MAX_HELD / threads) {
             finish();
@@ -84,7 +84,7 @@ final class OrderedTasks<R> implements AutoCloseable {
     }
 
     /** Consumes all outstanding results. */
-    void finish() throws IOException {
+    public void finish() throws IOException {
         rethrow();
         List<R> last = run(takeBatch());
         while (!pending.isEmpty()) {

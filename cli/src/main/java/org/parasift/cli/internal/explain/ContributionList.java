@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal.explain;
 
 import java.util.List;
 import org.parasift.classify.Reason;
@@ -10,9 +10,9 @@ import org.parasift.train.report.Wording;
  *
  * @param limit the number of contributions to list one by one
  */
-record ContributionList(int limit) {
+public record ContributionList(int limit) {
     /** Lists the first of the sorted contributions, the sum of the others, and the score. */
-    void append(StringBuilder text, List<Reason> sorted, double score, String label) {
+    public void append(StringBuilder text, List<Reason> sorted, double score, String label) {
         int shown = Math.min(limit, sorted.size());
         for (Reason reason : sorted.subList(0, shown)) {
             String words = Wording.of(reason);
@@ -27,7 +27,7 @@ record ContributionList(int limit) {
         text.append(Figures.line(Figures.signed(score), "score for " + label) + "\n");
     }
 
-    static double sum(List<Reason> contributions) {
+    public static double sum(List<Reason> contributions) {
         return contributions.stream().mapToDouble(Reason::contribution).sum();
     }
 }
