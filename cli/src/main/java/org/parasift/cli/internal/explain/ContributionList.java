@@ -12,7 +12,7 @@ import org.parasift.train.report.Wording;
  */
 public record ContributionList(int limit) {
     /** Lists the first of the sorted contributions, the sum of the others, and the score. */
-    public void append(StringBuilder text, List<Reason> sorted, double score, String label) {
+    void append(StringBuilder text, List<Reason> sorted, double score, String label) {
         int shown = Math.min(limit, sorted.size());
         for (Reason reason : sorted.subList(0, shown)) {
             String words = Wording.of(reason);
@@ -27,7 +27,7 @@ public record ContributionList(int limit) {
         text.append(Figures.line(Figures.signed(score), "score for " + label) + "\n");
     }
 
-    public static double sum(List<Reason> contributions) {
+    static double sum(List<Reason> contributions) {
         return contributions.stream().mapToDouble(Reason::contribution).sum();
     }
 }

@@ -1,5 +1,6 @@
 /**
- * The text that {@code explain} prints. {@code LabelExplanations} formats its scores with a {@code ContributionList}.
+ * The text that {@code explain} prints. Start with {@link org.parasift.cli.internal.explain.ParagraphExplanations};
+ * {@code LabelExplanations} does the same for a multi-label model. Both format their scores with a {@code ContributionList}.
  *
  * <p>Internal: not part of the API.
  */
