@@ -147,8 +147,8 @@ abstract class ArticleCommand extends BaseCommand {
         return !keep.isEmpty() || !drop.isEmpty();
     }
 
-    /** Writes the output and the other files so that an interrupted run can be resumed. */
-    final void write(List<Path> others, Supplier<String> command, FilesBody body) throws IOException {
+    /** Opens the output and the other files, runs the body, and completes them. An interrupted run can be resumed. */
+    final void withOutputFiles(List<Path> others, Supplier<String> command, FilesBody body) throws IOException {
         output.write(others, resume, command, files -> {
             if (files != null) {
                 console.writing(files);

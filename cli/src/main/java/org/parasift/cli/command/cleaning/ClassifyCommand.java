@@ -83,7 +83,7 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         load();
         String flags = (details ? " details" : "") + (csvSafe ? " safe" : "") + (segments ? " segments" : "");
-        write(List.of(), () -> "classify " + to + flags + " " + settings(), this::classify);
+        withOutputFiles(List.of(), () -> "classify " + to + flags + " " + settings(), this::classify);
     }
 
     private void classify(@Nullable OutputFiles files) throws IOException {
@@ -124,7 +124,7 @@ public final class ClassifyCommand extends ArticleCommand {
         check(!segments, "--segments does not apply to a multi-label model");
         input.readFor(multiLabel.manifest());
         Supplier<String> settings = () -> "classify " + input.text() + " " + ModelOption.fingerprint(multiLabel);
-        write(List.of(), settings, files -> {
+        withOutputFiles(List.of(), settings, files -> {
             RecordOutput out = files == null ? console.out() : files.out(0);
             DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
             exitCode = run.run(document -> labelLines(multiLabel, document), (document, lines) -> {

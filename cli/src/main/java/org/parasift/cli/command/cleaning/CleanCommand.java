@@ -222,7 +222,11 @@ public final class CleanCommand extends ArticleCommand {
         duplicates = markDuplicates ? new DuplicateMarks() : null;
         try (InputReadings readings =
                 learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
-            write(readings);
+            if (folder == null) {
+                cleanToStream(readings);
+            } else {
+                cleanToFolder(readings, folder);
+            }
         }
         console.out().flush();
         if (requestField == null) { // a client asks for the warnings on each of its batches
@@ -303,27 +307,64 @@ public final class CleanCommand extends ArticleCommand {
         return learnTemplates || !classifier.model().templates().isEmpty();
     }
 
-    private void write(InputReadings readings) throws IOException {
-        try (FolderTarget into = folder == null
-                        ? null
-                        : new FolderTarget(folder, to.suffix(), input.names(), describe(recordSettings(), ""));
+    /** Cleans into one file or to standard output. */
+    private void cleanToStream(InputReadings readings) throws IOException {
+        try (Rejects rejected = rejects) {
+            Optional<TemplateCheckpoint> checkpoint = output.file()
+                    .filter(file -> !AtomicFile.isDevice(file))
+                    .map(file -> TemplateCheckpoint.beside(file, describeRun()));
+            RecoveryFiles recovery = recoveryFiles(rejected);
+            withOutputFiles(recovery.paths(), this::describeRun, files -> {
+                failOnClosedPipe(files, recovery);
+                recovery.open(files);
+                prepareTemplates(readings, checkpoint);
+                fillStream(readings, files, recovery.spans(files));
+                recovery.finish(files, replacedInput);
+            });
+            if (checkpoint.isPresent()) {
+                checkpoint.get().delete();
+            }
+        }
+    }
+
+    private void fillStream(InputReadings readings, @Nullable OutputFiles files, @Nullable RecordOutput spans)
+            throws IOException {
+        OutputFiles own = output.toFile() ? files : null;
+        CleanedRecords records = new CleanedRecords(recordOptions(), markDuplicates);
+        StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans);
+        scanColumns(readings, records);
+        DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
+        exitCode = sink.fill(run);
+        boolean formatChosen = spec.commandLine().getParseResult().hasMatchedOption("--to");
+        if (own == null && !formatChosen && sink.hasReadTable()) {
+            console.complain("the table was written as plain text; to keep its rows and columns, use --to csv");
+        }
+        finished(run);
+    }
+
+    /** Cleans into one file per record. No input is replaced until the log and the rejects are complete. */
+    private void cleanToFolder(InputReadings readings, Path path) throws IOException {
+        try (FolderTarget into = new FolderTarget(path, to.suffix(), input.names(), describe(recordSettings(), ""));
                 Rejects rejected = rejects) {
-            Optional<TemplateCheckpoint> checkpoint = checkpoint();
-            if (into != null && FolderTarget.isPartlyReplaced(into.path())) {
+            TemplateCheckpoint checkpoint = TemplateCheckpoint.in(path, describeRun());
+            if (FolderTarget.isPartlyReplaced(path)) {
                 finishReplacing(into);
             } else {
-                write(
-                        readings,
-                        into,
-                        new RecoveryFiles(console, removed, rejected, output.toFile() ? 1 : 0),
-                        checkpoint);
+                String command = RecordLimit.removeFrom(describeRun());
+                RecoveryFiles recovery = recoveryFiles(rejected);
+                withOutputFiles(recovery.paths(), this::describeRun, files -> {
+                    failOnClosedPipe(files, recovery);
+                    into.recall(resume, anyway, files, !recovery.isEmpty());
+                    recovery.open(files);
+                    prepareTemplates(readings, Optional.of(checkpoint));
+                    fillFolder(readings, files, recovery.spans(files), into, command);
+                    recovery.finish(files, replacedInput);
+                });
             }
             if (plan != null) {
                 plan.apply();
             }
-            if (checkpoint.isPresent()) {
-                checkpoint.get().delete();
-            }
+            checkpoint.delete();
         }
     }
 
@@ -339,49 +380,40 @@ public final class CleanCommand extends ArticleCommand {
         replacedInput = true;
     }
 
-    private void write(
+    private void fillFolder(
             InputReadings readings,
-            @Nullable FolderTarget into,
-            RecoveryFiles recovery,
-            Optional<TemplateCheckpoint> checkpoint)
+            @Nullable OutputFiles files,
+            @Nullable RecordOutput spans,
+            FolderTarget into,
+            String command)
             throws IOException {
-        String command = into == null ? "" : RecordLimit.removeFrom(describeRun());
+        try (StagedFiles staged = into.begin(command)) {
+            scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
+            DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
+            exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans, run).fill(console);
+            plan = staged.prepare();
+            replacedInput |= into.replacesInput();
+            finished(run);
+        }
+    }
+
+    private RecoveryFiles recoveryFiles(@Nullable Rejects rejected) throws IOException {
+        RecoveryFiles recovery = new RecoveryFiles(console, removed, rejected, output.toFile() ? 1 : 0);
         recovery.restrictTo(input.names());
-        write(recovery.paths(), this::describeRun, files -> {
-            if (!recovery.isEmpty() || report.isWanted()) {
-                failOnClosedPipe(files);
-            }
-            if (into != null) {
-                into.recall(resume, anyway, files, !recovery.isEmpty());
-            }
-            recovery.open(files);
-            prepareTemplates(readings, checkpoint);
-            if (into == null) {
-                toStream(readings, files, recovery.spans(files));
-            } else {
-                toFolder(readings, files, recovery.spans(files), into, command);
-            }
-            recovery.finish(files, replacedInput);
-        });
+        return recovery;
     }
 
     /** Keeps the reader of one output from ending the others quietly. A report comes last, so its own reader may. */
-    private void failOnClosedPipe(@Nullable OutputFiles files) {
+    private void failOnClosedPipe(@Nullable OutputFiles files, RecoveryFiles recovery) {
+        if (recovery.isEmpty() && !report.isWanted()) {
+            return; // there is no other output
+        }
         if (!report.instead()) {
             console.out().failOnClosedPipe();
         }
         if (files != null) {
             files.failOnClosedPipe();
         }
-    }
-
-    private Optional<TemplateCheckpoint> checkpoint() {
-        if (folder != null) {
-            return Optional.of(TemplateCheckpoint.in(folder, describeRun()));
-        }
-        return output.file()
-                .filter(file -> !AtomicFile.isDevice(file))
-                .map(file -> TemplateCheckpoint.beside(file, describeRun()));
     }
 
     /** Adds the learned templates to the cleaner: those of an interrupted run, or else new ones. */
@@ -405,38 +437,6 @@ public final class CleanCommand extends ArticleCommand {
             checkpoint.get().write(learned);
         }
         return learned;
-    }
-
-    private void toStream(InputReadings readings, @Nullable OutputFiles files, @Nullable RecordOutput spans)
-            throws IOException {
-        OutputFiles own = output.toFile() ? files : null;
-        CleanedRecords records = new CleanedRecords(recordOptions(), markDuplicates);
-        StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans);
-        scanColumns(readings, records);
-        DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
-        exitCode = sink.fill(run);
-        boolean formatChosen = spec.commandLine().getParseResult().hasMatchedOption("--to");
-        if (own == null && !formatChosen && sink.hasReadTable()) {
-            console.complain("the table was written as plain text; to keep its rows and columns, use --to csv");
-        }
-        finished(run);
-    }
-
-    private void toFolder(
-            InputReadings readings,
-            @Nullable OutputFiles files,
-            @Nullable RecordOutput spans,
-            FolderTarget into,
-            String command)
-            throws IOException {
-        try (StagedFiles staged = into.begin(command)) {
-            scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
-            DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
-            exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans, run).fill(console);
-            plan = staged.prepare();
-            replacedInput |= into.replacesInput();
-            finished(run);
-        }
     }
 
     /** Decides whether the command ends with a summary. A client's requests are not all articles, so they are only counted. */
