@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * A linear model trained on the seed articles, for tests whose expected output should not change when the built-in model is
  * retrained. It is trained once per JVM, and each test class gets its own copy.
  */
-final class LinearModel {
+public final class LinearModel {
     /** The contents of the files that training wrote, by name. */
     private static final Map<String, byte[]> TRAINED = new HashMap<>();
 
     private LinearModel() {}
 
     /** Fills a project folder with the seed articles and the model. */
-    static synchronized void install(Path root) throws IOException {
+    public static synchronized void install(Path root) throws IOException {
         write(read(Run.SEEDS), root.resolve("seeds"));
         if (TRAINED.isEmpty()) {
             Run run = Run.in(root, "", "train", "--from-scratch");
@@ -33,12 +33,12 @@ final class LinearModel {
     }
 
     /** Returns the model file in a project folder. */
-    static Path file(Path root) {
+    public static Path file(Path root) {
         return root.resolve("model/parasift.psm");
     }
 
     /** Returns a command line with {@code -m} and the model file inserted after the command. */
-    static Object[] addOption(Path root, Object... args) {
+    public static Object[] addOption(Path root, Object... args) {
         List<Object> words = new ArrayList<>(List.of(args));
         words.addAll(1, List.of("-m", file(root)));
         return words.toArray();

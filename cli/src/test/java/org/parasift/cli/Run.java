@@ -19,38 +19,38 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 
 /** The exit code and output of a command, which runs in this JVM unless it is started with {@link #java}. */
-record Run(int code, String out, String err) {
+public record Run(int code, String out, String err) {
     /** The project, for its seeds. */
-    static final Path PROJECT = Path.of(System.getProperty("parasift.root", ".."));
+    public static final Path PROJECT = Path.of(System.getProperty("parasift.root", ".."));
 
-    static final Path SEEDS = PROJECT.resolve("seeds");
+    public static final Path SEEDS = PROJECT.resolve("seeds");
 
     /** The packaged program, which exists when the tests named {@code *IT} run. */
-    static final Path JAR = PROJECT.resolve("cli/target/parasift.jar").toAbsolutePath();
+    public static final Path JAR = PROJECT.resolve("cli/target/parasift.jar").toAbsolutePath();
 
     /** Runs a verb in a project folder with text as standard input. */
-    static Run in(Path root, String input, Object... args) {
+    public static Run in(Path root, String input, Object... args) {
         return in(root, new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), args);
     }
 
     /** Runs a verb with a stream as standard input. */
-    static Run in(Path root, InputStream input, Object... args) {
+    public static Run in(Path root, InputStream input, Object... args) {
         return run(root, console -> input, Console.Terminal.NONE, args);
     }
 
     /** Runs a command with the {@link LinearModel} in the project folder instead of the built-in model. */
-    static Run linear(Path root, String input, Object... args) {
+    public static Run linear(Path root, String input, Object... args) {
         return in(root, input, LinearModel.addOption(root, args));
     }
 
     /** Runs a verb as on terminals. */
-    static Run on(Console.Terminal terminal, Path root, String input, Object... args) {
+    public static Run on(Console.Terminal terminal, Path root, String input, Object... args) {
         InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
         return run(root, console -> in, terminal, args);
     }
 
     /** Runs a verb until so many bytes of standard input are read; then what Ctrl-C sets off comes between. */
-    static Run interrupted(Path root, String input, int after, Object... args) {
+    public static Run interrupted(Path root, String input, int after, Object... args) {
         byte[] bytes = input.getBytes(StandardCharsets.UTF_8);
         return run(
                 root,
@@ -73,13 +73,13 @@ record Run(int code, String out, String err) {
     }
 
     /** Runs a verb whose standard output is a stream that may fail; what it has taken is the output. */
-    static Run onto(ByteArrayOutputStream out, Path root, String input, Object... args) {
+    public static Run onto(ByteArrayOutputStream out, Path root, String input, Object... args) {
         byte[] bytes = input.getBytes(StandardCharsets.UTF_8);
         return run(out, root, console -> new ByteArrayInputStream(bytes), Console.Terminal.NONE, args);
     }
 
     /** Runs a command whose standard output takes so many bytes, and then fails with a message such as "Broken pipe". */
-    static Run failingAfter(int bytes, String failure, Path root, String... words) {
+    public static Run failingAfter(int bytes, String failure, Path root, String... words) {
         ByteArrayOutputStream taken = new ByteArrayOutputStream();
         OutputStream out = new OutputStream() {
             @Override
@@ -96,19 +96,19 @@ record Run(int code, String out, String err) {
     }
 
     /** Starts a run, and ends it when it prints a message with the given text. */
-    static void interruptAtMessage(Path root, String text, String... words) {
+    public static void interruptAtMessage(Path root, String text, String... words) {
         Action interrupt = () -> {
             throw new IllegalStateException("interrupted by the test");
         };
         assertThat(atMessage(root, text, interrupt, words).err()).contains("interrupted by the test");
     }
 
-    interface Action {
+    public interface Action {
         void run() throws IOException;
     }
 
     /** Runs a command, and performs an action when it first prints a message with the given text. */
-    static Run atMessage(Path root, String text, Action action, String... words) {
+    public static Run atMessage(Path root, String text, Action action, String... words) {
         ByteArrayOutputStream err = new ByteArrayOutputStream() {
             private boolean done;
 
@@ -149,6 +149,11 @@ record Run(int code, String out, String err) {
         return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
+    /** Runs a command on a console that the test has set up. */
+    public static int exitCode(Console console, String... words) {
+        return Parasift.run(console, words);
+    }
+
     /** Starts a new JVM in a folder and waits for it to exit. */
     static Run java(Path folder, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
@@ -166,7 +171,7 @@ record Run(int code, String out, String err) {
     }
 
     /** A model whose labels are subjects, {@code sport} and {@code world}. */
-    static Path topics(Path root) {
+    public static Path topics(Path root) {
         StringBuilder rows = new StringBuilder("label,text\n");
         for (int i = 0; i < 20; i++) {
             rows.append(i % 2 == 0 ? "sport,the team scored goal " : "world,the minister signed treaty ")
@@ -182,13 +187,13 @@ record Run(int code, String out, String err) {
     }
 
     /** Asserts exit code 0 and returns this run. Without it, a failed run passes every check for absent output. */
-    Run succeeded() {
+    public Run succeeded() {
         assertThat(code).as(err).isZero();
         return this;
     }
 
     /** The lines of the output. */
-    String[] lines() {
+    public String[] lines() {
         return out.split("\n", -1);
     }
 }

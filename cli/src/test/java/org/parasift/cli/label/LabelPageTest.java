@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.Browser;
-import org.parasift.cli.StoryLossTest;
+import org.parasift.cli.command.training.StoryLossTest;
+import org.parasift.cli.testing.Browser;
 import org.parasift.text.Article;
 
 /** Tests the labelling page in a real browser. */

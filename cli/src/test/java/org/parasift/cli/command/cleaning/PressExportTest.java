@@ -1,0 +1,125 @@
+package org.parasift.cli.command.cleaning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.cli.Run;
+
+class PressExportTest {
+    private static final Path DOWNLOADS =
+            Run.PROJECT.resolve("docs/examples/downloads").toAbsolutePath();
+
+    @TempDir
+    Path root;
+
+    @Test
+    void aFolderOfMixedFormatsGivesOneTable() {
+        assertThat(succeed("clean", DOWNLOADS, "--to", "csv").out())
+                .startsWith(
+                        "id,title,source,date,text\nFactiva.html:1,Border talks resume,The Harbour Courier,2031-03-03,")
+                .contains("\nProQuestDocuments:1,Ceasefire talks open in Geneva,The Valley Post,2031-03-04,");
+    }
+
+    @Test
+    void downloadsWithOneNameHaveDifferentIds() throws IOException {
+        for (String month : List.of("march", "april")) {
+            Files.copy(
+                    DOWNLOADS.resolve("Factiva.html"),
+                    Files.createDirectories(root.resolve("in/" + month)).resolve("Factiva.html"));
+        }
+        assertThat(succeed("clean", root.resolve("in"), "--to", "csv").out())
+                .contains("\nmarch/Factiva.html:1,", "\napril/Factiva.html:1,");
+        succeed("clean", root.resolve("in"), "--out-dir", root.resolve("out"));
+        assertThat(root.resolve("out/march/Factiva.html_1.txt")).exists();
+    }
+
+    @Test
+    void onlyTheRejectedArticleIsSaved() {
+        succeed("clean", DOWNLOADS.resolve("Factiva.html"), "--rejects", root + "/rejects/");
+        assertThat(root.resolve("rejects").toFile().list()).containsExactly("Factiva.html_3.jsonl");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clean.txt", "clean.csv", "clean.jsonl"})
+    void aTextExportIsRestored(String output) throws IOException {
+        Path export = DOWNLOADS.resolve("ProQuestDocuments.txt");
+        Path log = root.resolve("removed.jsonl");
+        succeed("clean", export, "-o", root.resolve(output), "--removed", log);
+        assertThat(succeed("restore", root.resolve(output), "--removed", log).out())
+                .isEqualTo(Files.readString(export));
+    }
+
+    @Test
+    void aWordFileIsNeverReplaced() throws IOException {
+        Path file = wordFile();
+        byte[] original = Files.readAllBytes(file);
+        Files.writeString(root.resolve("~$a.docx"), "Word's lock file\0");
+
+        assertThat(Run.in(root, "", "clean", file, "-o", file, "--to", "text").code())
+                .isEqualTo(2);
+        assertThat(succeed("clean", root, "--out-dir", root).err()).contains("not cleaned in place");
+        assertThat(file).hasBinaryContent(original);
+    }
+
+    @Test
+    void anUnknownExportThatLosesItsArticlesIsNamed() throws IOException {
+        String article =
+                "<div><h2>Talks</h2><p>4 March 2031<p>" + "The envoys met again in Geneva. ".repeat(20) + "</div>";
+        Path page = Files.writeString(root.resolve("archive.html"), "<html>" + article.repeat(10));
+        assertThat(succeed("clean", page, "--drop", "envoys").err())
+                .contains("archive.html: the page seems to hold many articles", "one article per file");
+    }
+
+    @Test
+    void aTextExportKeepsItsIdsAndTheSiteOfItsFolder() throws IOException {
+        Path folder = Files.createDirectories(root.resolve("in/march"));
+        Files.copy(DOWNLOADS.resolve("ProQuestDocuments.txt"), folder.resolve("a.txt"));
+        String line = "Both governments accuse each other of shelling villages near the border.";
+        Path templates = Files.writeString(root.resolve("t.csv"), "site,line,decision\nmarch," + line + ",drop\n");
+        assertThat(succeed("clean", root.resolve("in"), "--to", "csv", "--templates", templates)
+                        .out())
+                .contains("\na:1,", "Diplomats said")
+                .doesNotContain(line);
+    }
+
+    @Test
+    void aWordFileDoesNotDisplaceItsCopyAsText() throws IOException {
+        wordFile();
+        Path copy = Files.writeString(root.resolve("a.txt"), "The envoys met in Vienna.\n");
+        succeed("clean", root, "--out-dir", root, "--keep", "envoys");
+        assertThat(copy).content().contains("Vienna");
+        assertThat(root.resolve("a.docx.txt")).content().contains("Geneva");
+    }
+
+    @Test
+    void aWordNameIsRefusedOnlyForWordInput() throws IOException {
+        Path output = root.resolve("clean.docx");
+        assertThat(Run.in(root, "", "clean", wordFile(), "-o", output).err()).contains("cannot write this format");
+        succeed("clean", DOWNLOADS, "-o", output);
+    }
+
+    private Path wordFile() throws IOException {
+        Path file = root.resolve("a.docx");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry("word/document.xml"));
+            zip.write("<p><t>The envoys met in Geneva.</t></p>".getBytes(StandardCharsets.UTF_8));
+        }
+        return file;
+    }
+
+    private Run succeed(Object... arguments) {
+        Run run = Run.in(root, "", arguments);
+        assertThat(run.code()).as(run.err()).isZero();
+        return run;
+    }
+}

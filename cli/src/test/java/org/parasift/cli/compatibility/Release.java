@@ -1,0 +1,21 @@
+package org.parasift.cli.compatibility;
+
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** What release 0.1.0 promised and wrote, for tests that it still holds. */
+final class Release {
+    static final Path FOLDER = folder();
+
+    private Release() {}
+
+    private static Path folder() {
+        try {
+            return Path.of(Objects.requireNonNull(Release.class.getResource("/release-0.1.0"))
+                    .toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package org.parasift.cli.internal.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.cli.Run;
+import org.parasift.cli.testing.FolderState;
+import org.parasift.cli.testing.Samples;
+
+/** Logs, rejects, reports and checkpoints are no more readable than the input that they quote. */
+@DisabledOnOs(OS.WINDOWS)
+class PrivateInputTest {
+    private static final String PRIVATE = "rw-------";
+
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void writeArticles() throws IOException {
+        Files.createDirectories(root.resolve("in/sub"));
+        Files.writeString(root.resolve("in/a.txt"), Samples.TALKS + "\n" + Samples.TEASER);
+        Files.writeString(root.resolve("in/sub/b.txt"), Samples.FOOTBALL);
+        Files.writeString(root.resolve("in/.hidden"), "");
+        assumeTrue(mode("in/a.txt").equals("rw-r--r--"), "needs the umask 022");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            in/sub/b.txt, rw-------, @/in --out-dir @/in,               rw-------
+            in/sub/b.txt, r--------, @/in --out-dir @/out,              rw-------
+            in/sub/b.txt, rw-------, @/in/sub/b.txt -o @/in/sub/b.txt,  rw-------
+            in/sub/b.txt, rw-r-----, @/in/a.txt @/in/sub/b.txt,         rw-r-----
+            in/sub,       rwx------, @/in -o @/out.jsonl,               rw-------
+            in,           rwxr-x---, @/in/sub/b.txt,                    rw-r-----
+            in/a.txt,     rw-------, @/in/sub,                          rw-r--r--
+            in/.hidden,   rw-------, @/in,                              rw-r--r--
+            .,            rwx------, @/in,                              rw-r--r--
+            """)
+    void theyAreAsPrivateAsTheInput(String changed, String mode, String arguments, String expected) throws IOException {
+        chmod(changed, mode);
+        Run.in(root, "", (Object[]) clean(arguments + " --removed @/log.gz --rejects @/r/ --report @/new/page.html"))
+                .succeeded();
+
+        List<FolderState.File> rejects =
+                List.copyOf(FolderState.of(root.resolve("r")).values());
+        assertThat(rejects).extracting(FolderState.File::permissions).containsExactly(expected);
+        assertThat(List.of(mode("log.gz"), mode("new/page.html"))).containsOnly(expected);
+    }
+
+    @Test
+    void filesOfAnEarlierRunAreClosedToOthers() throws IOException {
+        Object[] command = clean("@/in --removed @/log --rejects @/r.jsonl --report @/page.html");
+        Run.in(root, "", command).succeeded();
+        chmod("in/a.txt", PRIVATE);
+        Run.in(root, "", command).succeeded();
+        assertThat(List.of(mode("log"), mode("r.jsonl"), mode("page.html"))).containsOnly(PRIVATE);
+    }
+
+    @Test
+    void anInterruptedRunLeavesNothingReadable() throws IOException {
+        chmod("in/a.txt", PRIVATE);
+        Files.createFile(root.resolve("in/blank.txt"));
+        Run.interruptAtMessage(
+                root, "blank.txt", clean("@/in -o @/out --learn-templates --removed @/log --rejects @/r.jsonl"));
+        for (String name : List.of("log.partial", "r.jsonl.partial", "out.resume", ".out.templates")) {
+            assertThat(mode(name)).as(name).isEqualTo(PRIVATE);
+        }
+    }
+
+    @Test
+    void theReportOfAnEvaluationIsPrivateToo() throws IOException {
+        Path data = Files.writeString(root.resolve("d.csv"), "text,label\nTalks go on.,on-topic\nRead more,spam\n");
+        chmod("d.csv", PRIVATE);
+        Run.in(root, "", "evaluate", data, "--report", root.resolve("page.html"))
+                .succeeded();
+        assertThat(mode("page.html")).isEqualTo(PRIVATE);
+    }
+
+    private String[] clean(String arguments) {
+        return Stream.of(("clean --threads=1 " + arguments).split(" ", -1))
+                .map(word -> word.replace("@", root.toString()))
+                .toArray(String[]::new);
+    }
+
+    private void chmod(String name, String mode) throws IOException {
+        Files.setPosixFilePermissions(root.resolve(name), PosixFilePermissions.fromString(mode));
+    }
+
+    private String mode(String name) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(name)));
+    }
+}
