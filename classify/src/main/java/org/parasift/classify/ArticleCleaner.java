@@ -21,6 +21,17 @@ import org.parasift.text.ParagraphSplitter;
  * result.removed().forEach(span -> System.out.println(span.reason() + ": " + span.text()));
  * }</pre>
  *
+ * <p>Pass one whole article per call, because a paragraph is scored in its context. You get a {@link CleanedArticle} with the
+ * remaining text and each removed span. The result is not sanitized, so escape it before you put it into HTML.
+ *
+ * <ul>
+ *   <li>The built-in cleaner also <strong>empties articles that are not about geopolitics</strong>. Call {@link #anyTopic()} to
+ *       remove only boilerplate, or check {@link CleanedArticle#isDroppedAsOffTopic()}.
+ *   <li>{@link #clean(String)} does not parse HTML. Parse a page with {@code ArticleIO.fromHtml} of {@code parasift-io}, and pass
+ *       it to {@link #clean(WebPage)}.
+ *   <li>The model can remove story text by mistake. {@link #keep}, {@link #keepAtLeast} and {@link #dropThreshold} limit that.
+ * </ul>
+ *
  * <p>Instances are immutable and thread-safe. Configuration methods return a new cleaner; configure one and share it.
  */
 public final class ArticleCleaner {

@@ -19,6 +19,9 @@ import org.parasift.text.Paragraph;
 /**
  * The result of {@link ArticleCleaner#clean(String)}. Cleaning removes whole paragraphs, and {@linkplain #segments()
  * segments} of the paragraphs that remain. Immutable and thread-safe.
+ *
+ * <p>{@link #text()} is what remains, and {@link #removed()} lists the rest with reasons. Offsets count the {@code char}s of the
+ * {@link #original()} text. The whole article may have been removed, so check {@link #outcome()} before you use the text.
  */
 public final class CleanedArticle {
     private final Article original;

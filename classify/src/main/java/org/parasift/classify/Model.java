@@ -24,7 +24,83 @@ import org.parasift.features.Knowledge;
 
 /**
  * Holds everything needed to classify: feature recipe, labels, weights, trees or network, calibration, thresholds and provenance.
- * Immutable and thread-safe. Create one with {@link #linear} or {@link #trees}, or read one with {@link ModelFile}.
+ * Read one with {@link ModelFile}, or take it from {@link ParagraphClassifier#model()}. To apply it, pass it to
+ * {@link ParagraphClassifier#of(Model)}.
+ *
+ * <p>Models are immutable and thread-safe. A method that changes a setting returns a copy, so use its result:
+ *
+ * <pre>{@code
+ * Model cautious = ParagraphClassifier.builtIn().model().withDropThreshold(0.9);
+ * ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(cautious.withBuiltInMarkup()));
+ * }</pre>
+ *
+ * <h2>Kinds of model</h2>
+ *
+ * <ul>
+ *   <li>A <em>network</em> scores each paragraph in the context of its article. The built-in model is one.
+ *   <li>A <em>tree model</em> has boosted {@link #trees()}. The built-in models up to release 0.5.0 were of this kind.
+ *   <li>A {@linkplain #linear <em>linear model</em>} has one weight per feature and label.
+ * </ul>
+ *
+ * <p>A <em>news model</em> is a network, or a tree model whose link is {@link Link#EITHER}.
+ *
+ * <table class="striped">
+ *   <caption>Methods that apply only to some models</caption>
+ *   <tr><th scope="col">Methods</th><th scope="col">Apply to</th><th scope="col">With other models</th></tr>
+ *   <tr>
+ *     <td>{@link #size}, {@link #key}, {@link #weight}, {@link #compact}</td>
+ *     <td>linear and fine-tuned models</td>
+ *     <td>the size is 0, and compacting has no effect</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #trees()}, {@link #smoothing}, {@link #secondTrees}</td>
+ *     <td>tree models</td>
+ *     <td>are empty</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #with(RunSmoothing)}, {@link #withSecondTrees}</td>
+ *     <td>tree models</td>
+ *     <td>a network logs a warning, and a linear model throws</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #fineTuned}</td>
+ *     <td>networks, and tree models with two labels</td>
+ *     <td>throws; check {@link #canBeFineTuned}</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #withTopicModel}, {@link #withLanguageIdModel}, {@link #withSegmentModel}, {@link #withOtherLanguages}</td>
+ *     <td>news models</td>
+ *     <td>throw</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #topicModel}, {@link #languageIdModel}, {@link #segmentModel}, {@link #otherLanguages}</td>
+ *     <td>news models that have this part</td>
+ *     <td>are empty</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #anySubject}, {@link #keepOtherLanguages}, {@link #without}</td>
+ *     <td>news models</td>
+ *     <td>change no prediction</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #withSubjectThreshold}</td>
+ *     <td>news models with a topic model</td>
+ *     <td>throws</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #withDropThreshold}</td>
+ *     <td>any model that has the drop label of its {@link #policy}</td>
+ *     <td>throws</td>
+ *   </tr>
+ *   <tr>
+ *     <td>{@link #withTemplates}</td>
+ *     <td>any model with that label and one other</td>
+ *     <td>throws; check {@link #supportsTemplates}</td>
+ *   </tr>
+ * </table>
+ *
+ * <p>The exception is always an {@link IllegalArgumentException}. Labels, calibration, policy and manifest apply to every kind. In
+ * method names, "subject" means topic.
  */
 public final class Model {
     private final ModelParts parts;

@@ -15,6 +15,9 @@ import org.parasift.classify.internal.format.ModelContainer;
  * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.
  * The format uses no class names or Java serialization. Every size and value is validated before use, and memory use is
  * proportional to the file size. The same model always gives the same bytes.
+ *
+ * <p>Reading returns a {@link Model} that no longer needs its file. A damaged or unsupported file causes a
+ * {@link ModelFormatException}. Streams stay open, so the caller must close them.
  */
 public final class ModelFile {
     private ModelFile() {}

@@ -37,6 +37,14 @@ import org.parasift.text.ParagraphSplitter;
  *     System.out.println(verdict.decision() + " " + verdict.probability("spam"));
  * }
  * }</pre>
+ *
+ * <p>You get a {@link Verdict} for each paragraph, with its label, its probabilities and the {@link Decision} to keep, review or drop
+ * it. Act on the decision, which takes the model's thresholds into account. Nothing is removed; use {@link ArticleCleaner} for that.
+ *
+ * <p>Pass whole articles to {@link #classify}, because the built-in model scores a paragraph in its context. {@link #classifyText}
+ * is for texts that stand alone. The built-in model drops articles that are not about geopolitics, unless you call {@link #anyTopic()}.
+ *
+ * <p>Load a classifier once and share it; it needs no closing. Configuration methods return a new classifier, so use their result.
  */
 public final class ParagraphClassifier {
     private static @Nullable ParagraphClassifier builtIn;

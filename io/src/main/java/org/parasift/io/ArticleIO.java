@@ -32,7 +32,16 @@ import org.parasift.train.io.WrittenText;
  * String story = ArticleCleaner.builtIn().clean(page).text();
  * }</pre>
  *
- * <p>Format, compression and charset are detected as on the command line. All methods are thread-safe.
+ * <p>{@link #open(Path)} reads a file or folder one record at a time, and detects format, compression and charset as the command line
+ * does. You must close the result, and handle each {@link Document.Failed}: a record that cannot be read causes no exception.
+ *
+ * <pre>{@code
+ * try (Documents documents = ArticleIO.open(Path.of("articles.csv"))) {
+ *     ArticleIO.writeCleaned(documents, cleaner, OutputFormat.JSONL, out, failed -> System.err.println(failed.reason()));
+ * }
+ * }</pre>
+ *
+ * <p>All methods are thread-safe, but each {@link Documents} is for one thread.
  */
 public final class ArticleIO {
     private static final RecordOptions VALUES = ReadOptions.DEFAULT.ofRecords("value", true);
