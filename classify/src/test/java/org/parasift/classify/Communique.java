@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Generates a summit's statement of any length. It is all story, changes its subject, and repeats no sentence. */
+/** Generates a summit's statement of any length. It is all story, changes its topic, and repeats no sentence. */
 final class Communique {
     private static final List<String> OPENINGS = split("""
             We agreed to|Our governments intend to|The members have undertaken to|We instruct our ministers to|\
             The alliance will continue to|We urge all states in the region to|Both sides promised to|\
             The presidency was asked to|We consider it urgent to|Our negotiators will seek to""");
 
-    private static final List<List<String>> SUBJECTS = List.of(split("""
+    private static final List<List<String>> TOPICS = List.of(split("""
                     monitor the ceasefire along the river|withdraw heavy weapons from the frontier|\
                     exchange all prisoners of war|clear the mines around the ports|extend the arms embargo|\
                     reopen the embassies in both capitals|freeze the assets of the militia's commanders"""), split("""
@@ -50,7 +50,7 @@ final class Communique {
         Set<String> used = new HashSet<>();
         List<String> paragraphs = new ArrayList<>();
         for (int written = 0; written < length; ) {
-            List<String> actions = SUBJECTS.get((int) ((long) written * SUBJECTS.size() / length));
+            List<String> actions = TOPICS.get((int) ((long) written * TOPICS.size() / length));
             List<String> sentences = new ArrayList<>();
             for (int count = 2 + random.nextInt(4); sentences.size() < count; ) {
                 String sentence = any(OPENINGS, random) + " " + any(actions, random) + " " + any(ENDINGS, random) + ", "

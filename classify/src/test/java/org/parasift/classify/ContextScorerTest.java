@@ -22,11 +22,11 @@ class ContextScorerTest {
     void neighboursChangeAPrediction() {
         ParagraphClassifier classifier = ParagraphClassifier.of(Models.again().anySubject());
         List<Verdict> verdicts = classifier.classify(Article.of("a", LINES));
-        ContextRows rows = new ContextRows(Models.subject());
+        ContextRows rows = new ContextRows(Models.withTopicScore());
         rows.open(Article.of("a", LINES));
-        int before = Models.subject().secondColumns().indexOf("context:before-1");
-        int first = Models.subject().secondColumns().indexOf(ContextRows.FIRST_SCORE);
-        int foreignProse = Models.subject().secondColumns().indexOf("context:foreign-prose");
+        int before = Models.withTopicScore().secondColumns().indexOf("context:before-1");
+        int first = Models.withTopicScore().secondColumns().indexOf(ContextRows.FIRST_SCORE);
+        int foreignProse = Models.withTopicScore().secondColumns().indexOf("context:foreign-prose");
         for (int p = 0; p < LINES.size(); p++) {
             float[] row = rows.row(p);
             double score = -0.25 + (row[before] < 0 ? -2 : 3) + (row[first] < 0 ? -0.5 : 0.5);
@@ -41,10 +41,10 @@ class ContextScorerTest {
         ParagraphClassifier classifier =
                 ParagraphClassifier.of(Models.bothAgain().anySubject());
         List<Verdict> verdicts = classifier.classify(Article.of("a", LINES));
-        ContextRows rows = new ContextRows(Models.subject());
+        ContextRows rows = new ContextRows(Models.withTopicScore());
         rows.open(Article.of("a", LINES));
-        int before = Models.subject().secondColumns().indexOf("context:before-1");
-        int after = Models.subject().secondColumns().indexOf("context:after-1");
+        int before = Models.withTopicScore().secondColumns().indexOf("context:before-1");
+        int after = Models.withTopicScore().secondColumns().indexOf("context:after-1");
         for (int p = 0; p < LINES.size(); p++) {
             float[] row = rows.row(p);
             double score = Math.max(-0.25 + (row[before] < 0 ? -2 : 3), -0.5 + (row[after] < 0 ? 2 : -1));
@@ -79,10 +79,10 @@ class ContextScorerTest {
     void rowsDoNotDependOnArticleLength() {
         List<String> lines = new ArrayList<>(
                 Collections.nCopies(300, LINES).stream().flatMap(List::stream).toList());
-        ContextRows rows = new ContextRows(Models.subject());
+        ContextRows rows = new ContextRows(Models.withTopicScore());
         Article article = Article.of("long", lines);
         rows.open(article);
-        List<String> columns = Models.subject().secondColumns();
+        List<String> columns = Models.withTopicScore().secondColumns();
         int size = columns.indexOf("context:size");
         int chars = columns.indexOf("context:chars-before-1");
         for (int p : new int[] {0, 600, 1199, 1}) {
@@ -94,7 +94,7 @@ class ContextScorerTest {
 
     @Test
     void aStandaloneTextGetsTheFirstStageScore() {
-        ParagraphClassifier first = ParagraphClassifier.of(Models.subject());
+        ParagraphClassifier first = ParagraphClassifier.of(Models.withTopicScore());
         ParagraphClassifier again = ParagraphClassifier.of(Models.again());
         for (String line : LINES) {
             assertThat(again.classifyText(line).probability("spam"))
@@ -105,7 +105,7 @@ class ContextScorerTest {
     @Test
     void treesOverOtherColumnsAreRefused() {
         Trees others = Trees.builder(List.of("shape:chars"), new double[] {0}).build();
-        assertThatThrownBy(() -> Models.subject().withSecondTrees(others))
+        assertThatThrownBy(() -> Models.withTopicScore().withSecondTrees(others))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1 columns do not match");
         assertThatThrownBy(() -> Models.trees().withSecondTrees(others)).isInstanceOf(IllegalArgumentException.class);

@@ -186,7 +186,8 @@ class ModelFileTest {
     /** Other models keep the older version, so that older releases can read them. */
     @Test
     void onlySecondStageModelsHaveTheNewVersion() {
-        assertThat(ByteBuffer.wrap(ModelFile.bytes(Models.subject())).getInt(8)).isEqualTo(1);
+        assertThat(ByteBuffer.wrap(ModelFile.bytes(Models.withTopicScore())).getInt(8))
+                .isEqualTo(1);
         assertThat(ByteBuffer.wrap(ModelFile.bytes(Models.again())).getInt(8)).isEqualTo(2);
     }
 }

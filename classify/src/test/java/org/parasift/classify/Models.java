@@ -113,7 +113,7 @@ final class Models {
     }
 
     /** Like {@link #either}, with a third ensemble that scores the topic from a text score. */
-    static Model subject() {
+    static Model withTopicScore() {
         Trees two = either().trees().orElseThrow();
         int score = two.columns().indexOf("text:other-topic");
         Trees.Builder three = Trees.builder(two.columns(), new double[] {-0.5, 0.25, -1});
@@ -124,9 +124,9 @@ final class Models {
         return Model.trees(either().recipe(), either().labels(), Link.EITHER, three.build(), either().knowledge());
     }
 
-    /** Adds a second stage to {@link #subject}: a paragraph is spam if the previous one looks like spam. */
+    /** Adds a second stage to {@link #withTopicScore}: a paragraph is spam if the previous one looks like spam. */
     static Model again() {
-        Model first = subject();
+        Model first = withTopicScore();
         List<String> columns = first.secondColumns();
         Trees again = Trees.builder(columns, new double[] {-0.25})
                 .tree(0, new Split(columns.indexOf("context:before-1"), 0, true, new Leaf(-2, 3), new Leaf(3, 1)))
@@ -137,7 +137,7 @@ final class Models {
 
     /** Like {@link #again}, with a second-stage score for text from unrelated articles. */
     static Model bothAgain() {
-        Model first = subject();
+        Model first = withTopicScore();
         List<String> columns = first.secondColumns();
         Trees again = Trees.builder(columns, new double[] {-0.25, -0.5})
                 .tree(0, new Split(columns.indexOf("context:before-1"), 0, true, new Leaf(-2, 3), new Leaf(3, 1)))

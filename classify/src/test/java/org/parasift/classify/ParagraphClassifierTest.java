@@ -37,7 +37,7 @@ class ParagraphClassifierTest {
                 Models.trees(),
                 Models.either(),
                 Models.smoothed(),
-                Models.subject())) {
+                Models.withTopicScore())) {
             ParagraphClassifier classifier = ParagraphClassifier.of(model);
             for (int p = 0; p < 4; p++) {
                 Explanation explanation = classifier.explain(ARTICLE, p);
@@ -87,17 +87,20 @@ class ParagraphClassifierTest {
     @Test
     void anyTopicKeepsSmoothing() {
         RunSmoothing second = new RunSmoothing(1, 1.5);
-        Model model = Models.subject().with(second);
+        Model model = Models.withTopicScore().with(second);
         assertThat(model.anySubject().smoothing()).contains(second);
         assertThat(ModelFile.parse(ModelFile.bytes(model)).smoothing()).contains(second);
-        assertThat(Models.subject().with(new RunSmoothing(2, 1.5)).anySubject().smoothing())
+        assertThat(Models.withTopicScore()
+                        .with(new RunSmoothing(2, 1.5))
+                        .anySubject()
+                        .smoothing())
                 .isEmpty();
     }
 
     /** Disabling the topic filter removes the third score and nothing else. */
     @Test
     void anyTopicIgnoresTheTopicScore() {
-        Model model = Models.subject();
+        Model model = Models.withTopicScore();
         Model any = model.anySubject();
         assertThat(model.judgesSubject()).isTrue();
         assertThat(any.judgesSubject()).isFalse();
@@ -105,7 +108,7 @@ class ParagraphClassifierTest {
         assertThat(Models.either().anySubject().manifest()).doesNotContainKey("subject");
         assertThat(Models.articles().judgesSubject()).isFalse();
 
-        boolean bySubject = false;
+        boolean byTopic = false;
         Session all = ParagraphClassifier.of(model).session();
         Session fewer = ParagraphClassifier.of(any).session();
         for (String text : List.of("troops leave iraq", "read more", "the troops left", "")) {
@@ -118,9 +121,9 @@ class ParagraphClassifierTest {
             double own = Math.max(scores[0], scores[1]);
             assertThat(all.probability(1)).isEqualTo(Logistic.of(Math.max(own, scores[2])));
             assertThat(fewer.probability(1)).isEqualTo(Logistic.of(own));
-            bySubject |= scores[2] >= own;
+            byTopic |= scores[2] >= own;
         }
-        assertThat(bySubject).as("the third score decides somewhere").isTrue();
+        assertThat(byTopic).as("the third score decides somewhere").isTrue();
     }
 
     private static double[] scores(Model model, String text) {

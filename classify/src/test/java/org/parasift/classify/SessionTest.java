@@ -20,7 +20,7 @@ class SessionTest {
             Models.trees(),
             Models.either(),
             Models.smoothed(),
-            Models.subject());
+            Models.withTopicScore());
 
     @Test
     void agreesWithTheClassifierWhateverCameBefore() {

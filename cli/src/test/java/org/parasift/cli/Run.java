@@ -170,7 +170,7 @@ public record Run(int code, String out, String err) {
         return new Run(code, Files.readString(out), Files.readString(err));
     }
 
-    /** A model whose labels are subjects, {@code sport} and {@code world}. */
+    /** A model whose labels are topics, {@code sport} and {@code world}. */
     public static Path topics(Path root) {
         StringBuilder rows = new StringBuilder("label,text\n");
         for (int i = 0; i < 20; i++) {

@@ -18,7 +18,7 @@ final class Abbreviations {
             return end;
         }
         for (int i = start; i < end; i += 2) {
-            boolean letter = (Characters.BMP[chars[i]] >>> Characters.CONTENT_SHIFT & Content.LETTER) != 0;
+            boolean letter = (Characters.BMP[chars[i]] >>> Characters.CONTENT_SHIFT & KindFlags.LETTER) != 0;
             if (!letter || (i > start && chars[i - 1] != '.')) {
                 return end;
             }

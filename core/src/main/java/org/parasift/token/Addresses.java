@@ -164,7 +164,7 @@ final class Addresses {
     }
 
     private static final int LETTERS =
-            Content.LETTER | Content.HANGUL | Content.KATAKANA | Content.HIRAGANA | Content.IDEOGRAPH;
+            KindFlags.LETTER | KindFlags.HANGUL | KindFlags.KATAKANA | KindFlags.HIRAGANA | KindFlags.IDEOGRAPH;
 
     private static int urlEnd(char[] chars, int from, int to) {
         int end = from;
@@ -188,7 +188,7 @@ final class Addresses {
     private static boolean isUrlCharacter(int c) {
         return c < 0x7F
                 ? c > ' ' && "\"<>\\^`{|}".indexOf(c) < 0
-                : has(c, LETTERS | Content.DIGIT | Content.EMOJI) || isMark(c);
+                : has(c, LETTERS | KindFlags.DIGIT | KindFlags.EMOJI) || isMark(c);
     }
 
     private static boolean isClosing(char c) {
@@ -206,7 +206,7 @@ final class Addresses {
 
     /** Tests for an underscore, or a letter or digit of any script. */
     private static boolean isWord(int codePoint) {
-        return codePoint == '_' || has(codePoint, LETTERS | Content.DIGIT);
+        return codePoint == '_' || has(codePoint, LETTERS | KindFlags.DIGIT);
     }
 
     private static boolean has(int codePoint, int content) {

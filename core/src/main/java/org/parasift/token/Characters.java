@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 
 /**
- * Looks up the {@link WordClass}, {@link Content} and folded form of each character. The tables are loaded from
+ * Looks up the {@link WordClass}, {@link KindFlags} and folded form of each character. The tables are loaded from
  * {@code unicode-17.bin}, which {@code UnicodeTableTest} compares with ICU4J and can regenerate:
  *
  * <pre>{@code ./mvnw -pl core test -Dtest=UnicodeTableTest -Dparasift.writeUnicodeTable=true}</pre>
@@ -38,7 +38,7 @@ final class Characters {
     static final int CONTENT_SHIFT = 5;
 
     /** Marks characters that the block scanner leaves to the state machine. */
-    static final int COMPLEX = 1 << (CONTENT_SHIFT + Content.BITS);
+    static final int COMPLEX = 1 << (CONTENT_SHIFT + KindFlags.BITS);
 
     /** {@code content << 5 | class} of every char, with {@link #COMPLEX}, or {@link #SURROGATE}. */
     static final char[] BMP = new char[0x10000];

@@ -63,18 +63,18 @@ final class ScanCode {
         }
     }
 
-    /** Returns the code for a word class and {@link Content}. */
+    /** Returns the code for a word class and {@link KindFlags}. */
     static long of(WordClass wordClass, int content) {
         if (wordClass == WordClass.EXTEND && content == 0) {
             return MARK;
         }
-        if (wordClass == WordClass.ALETTER && content == Content.HANGUL) {
+        if (wordClass == WordClass.ALETTER && content == KindFlags.HANGUL) {
             return HANGUL;
         }
         long code = OF_CLASS[wordClass.ordinal()];
         boolean usual = (code == LETTER || code == HEBREW)
-                ? content == Content.LETTER
-                : code == DIGIT ? (content & Content.DIGIT) != 0 : code != BLANK || Content.isToken(content) == 0;
+                ? content == KindFlags.LETTER
+                : code == DIGIT ? (content & KindFlags.DIGIT) != 0 : code != BLANK || KindFlags.isToken(content) == 0;
         return usual ? code : COMPLEX;
     }
 

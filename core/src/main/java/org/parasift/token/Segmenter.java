@@ -148,8 +148,8 @@ final class Segmenter {
                 if ((entry & WordBreakTable.BREAK_OPEN) != 0) {
                     bounds[2 * row] = segment + shift;
                     bounds[2 * row + 1] = openAt + shift;
-                    kinds[row] = Content.kind(openContent);
-                    row += Content.isToken(openContent);
+                    kinds[row] = KindFlags.kind(openContent);
+                    row += KindFlags.isToken(openContent);
                     segment = openAt;
                 } else if ((entry & WordBreakTable.JOIN_OPEN) != 0) {
                     content |= openContent;
@@ -157,8 +157,8 @@ final class Segmenter {
                 if ((entry & WordBreakTable.BREAK) != 0) {
                     bounds[2 * row] = segment + shift;
                     bounds[2 * row + 1] = i + shift;
-                    kinds[row] = Content.kind(content);
-                    row += Content.isToken(content);
+                    kinds[row] = KindFlags.kind(content);
+                    row += KindFlags.isToken(content);
                     segment = i;
                     plainSince = (content & COMPLEX) != 0 ? i : plainSince;
                     content = 0;
@@ -178,14 +178,14 @@ final class Segmenter {
         if (i == to && (last & WordBreakTable.BREAK_OPEN) != 0) {
             bounds[2 * row] = segment + shift;
             bounds[2 * row + 1] = openAt + shift;
-            kinds[row] = Content.kind(openContent);
-            row += Content.isToken(openContent);
+            kinds[row] = KindFlags.kind(openContent);
+            row += KindFlags.isToken(openContent);
             segment = openAt;
         }
         bounds[2 * row] = segment + shift;
         bounds[2 * row + 1] = to + shift;
-        kinds[row] = Content.kind(content);
-        row += i == to ? Content.isToken(content) : 0;
+        kinds[row] = KindFlags.kind(content);
+        row += i == to ? KindFlags.isToken(content) : 0;
         describe(chars, to, into, row, shift, pairsFold);
         return i;
     }

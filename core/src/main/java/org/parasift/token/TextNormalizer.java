@@ -151,7 +151,8 @@ final class TextNormalizer {
     /** Tests for a letter of a script written without spaces, such as Thai, Khmer or Chinese. */
     private static boolean isWithoutSpaces(char c) {
         int content = Characters.BMP[c] >>> Characters.CONTENT_SHIFT;
-        return wordClass(c) == WordClass.KATAKANA || (wordClass(c) == WordClass.OTHER && Content.isToken(content) == 1);
+        return wordClass(c) == WordClass.KATAKANA
+                || (wordClass(c) == WordClass.OTHER && KindFlags.isToken(content) == 1);
     }
 
     private static boolean isUnjoinedLetter(char c) {

@@ -13,7 +13,7 @@
  *   <li>{@code WordBreakTable} handles everything else. It is a state machine derived from {@code WordBreakRules}, which
  *       states the rules of UAX #29 and two tailorings in terms of {@code WordClass}.
  *   <li>{@code Characters} looks up the class, content and folded form of a character in a file generated from ICU4J.
- *   <li>{@code Content} decides whether a segment is a token, and its kind. {@code TokenHash} and {@code WordHashes} hash it.
+ *   <li>{@code KindFlags} decides whether a segment is a token, and its kind. {@code TokenHash} and {@code WordHashes} hash it.
  *   <li>{@code Addresses} and {@code Abbreviations} implement the tailorings that operate on tokens.
  *   <li>{@code TextBuffer} and {@code Utf8} convert each input type to characters.
  * </ol>

@@ -96,7 +96,7 @@ class ConformanceTest {
         for (int i = start; i < end; i += Character.charCount(text.codePointAt(i))) {
             content |= Characters.properties(text.codePointAt(i)) >>> Characters.CONTENT_SHIFT;
         }
-        return Content.isToken(content) != 0;
+        return KindFlags.isToken(content) != 0;
     }
 
     /** Returns ICU's rules without its deviations from the standard: Asian dictionaries and the colon. */

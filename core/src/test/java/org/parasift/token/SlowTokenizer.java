@@ -76,8 +76,8 @@ final class SlowTokenizer {
                     .codePoints()
                     .map(c -> Characters.properties(c) >>> Characters.CONTENT_SHIFT)
                     .reduce(0, (x, y) -> x | y);
-            if (Content.isToken(content) == 1) {
-                TokenKind kind = KINDS[Content.kind(content)];
+            if (KindFlags.isToken(content) == 1) {
+                TokenKind kind = KINDS[KindFlags.kind(content)];
                 Token token = token(text, start, end + (isAbbreviation(text, start, end) ? 1 : 0), kind);
                 tokens.add(new Token(token.start() + shift, token.end() + shift, kind, token.hash(), token.text()));
             }
@@ -101,7 +101,7 @@ final class SlowTokenizer {
     }
 
     private static boolean isLetter(int c) {
-        return (Characters.properties(c) >>> Characters.CONTENT_SHIFT & Content.LETTER) != 0;
+        return (Characters.properties(c) >>> Characters.CONTENT_SHIFT & KindFlags.LETTER) != 0;
     }
 
     /** Computes the hash directly from the definition of {@link TokenHash}. */

@@ -136,13 +136,13 @@ final class UnicodeTable {
         WordClass wordClass = wordClass(c);
         int content = 0;
         if (wordClass.isSkipped()) {
-            return c == 0xFE0F ? Content.EMOJI_STYLE : 0;
+            return c == 0xFE0F ? KindFlags.EMOJI_STYLE : 0;
         }
         if (UCharacter.hasBinaryProperty(c, UProperty.EMOJI_PRESENTATION)) {
-            content |= Content.EMOJI;
+            content |= KindFlags.EMOJI;
         }
         if (UCharacter.hasBinaryProperty(c, UProperty.EMOJI)) {
-            content |= Content.TEXT_EMOJI;
+            content |= KindFlags.TEXT_EMOJI;
         }
         return content | letterOrDigit(c, wordClass);
     }
@@ -150,23 +150,24 @@ final class UnicodeTable {
     private static int letterOrDigit(int c, WordClass wordClass) {
         int script = UScript.getScript(c);
         if (wordClass.isLetter()) {
-            return script == UScript.HANGUL ? Content.HANGUL : Content.LETTER;
+            return script == UScript.HANGUL ? KindFlags.HANGUL : KindFlags.LETTER;
         }
         if (wordClass == WordClass.KATAKANA) {
-            return Content.KATAKANA;
+            return KindFlags.KATAKANA;
         }
         if (UCharacter.hasBinaryProperty(c, UProperty.IDEOGRAPHIC)) {
-            return Content.IDEOGRAPH;
+            return KindFlags.IDEOGRAPH;
         }
         return switch (UCharacter.getType(c)) {
             case UCharacterCategory.UPPERCASE_LETTER,
                     UCharacterCategory.LOWERCASE_LETTER,
                     UCharacterCategory.TITLECASE_LETTER,
                     UCharacterCategory.MODIFIER_LETTER,
-                    UCharacterCategory.OTHER_LETTER -> script == UScript.HIRAGANA ? Content.HIRAGANA : Content.LETTER;
+                    UCharacterCategory.OTHER_LETTER ->
+                script == UScript.HIRAGANA ? KindFlags.HIRAGANA : KindFlags.LETTER;
             case UCharacterCategory.DECIMAL_DIGIT_NUMBER,
                     UCharacterCategory.LETTER_NUMBER,
-                    UCharacterCategory.OTHER_NUMBER -> Content.DIGIT;
+                    UCharacterCategory.OTHER_NUMBER -> KindFlags.DIGIT;
             default -> 0;
         };
     }

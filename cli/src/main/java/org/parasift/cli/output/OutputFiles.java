@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.parasift.classify.internal.file.Audience;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
@@ -212,7 +212,7 @@ public final class OutputFiles implements AutoCloseable {
         if (!landmark.isEmpty()) {
             text.append(landmark).append('\n');
         }
-        Audience.OWNER.restrict(note); // the command may have private phrases
+        InputPermissions.OWNER.restrict(note); // the command may have private phrases
         AtomicFile.write(note, text.toString());
         noted = System.nanoTime();
     }

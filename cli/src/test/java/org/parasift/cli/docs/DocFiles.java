@@ -253,12 +253,12 @@ public final class DocFiles {
         return lines.toString();
     }
 
-    private static final String[] SUBJECTS = {"sport", "politics", "trade", "travel"};
+    private static final String[] TOPICS = {"sport", "politics", "trade", "travel"};
 
     /** Words of a subject: so many that articles differ, and so few that they recur. */
     private static String words(Random random, int subject, int count) {
         return Stream.generate(
-                        () -> random.nextInt(3) == 0 ? "of the" : SUBJECTS[subject] + (char) ('a' + random.nextInt(26)))
+                        () -> random.nextInt(3) == 0 ? "of the" : TOPICS[subject] + (char) ('a' + random.nextInt(26)))
                 .limit(count)
                 .collect(Collectors.joining(" "));
     }
@@ -290,7 +290,7 @@ public final class DocFiles {
             for (int p = 0; p < paragraphs.size(); p++) {
                 rows.append(articles ? "a" + (first + a) + "," + p + "," : "")
                         .append(p < spam ? "on-topic," : "spam,")
-                        .append(SUBJECTS[a % 4] + "," + (a % 4 == 0 ? "yes," : "no,") + (a % 4 == 1 ? "yes," : "no,"))
+                        .append(TOPICS[a % 4] + "," + (a % 4 == 0 ? "yes," : "no,") + (a % 4 == 1 ? "yes," : "no,"))
                         .append(paragraphs.get(p))
                         .append('\n');
             }

@@ -3,7 +3,7 @@
  *
  * <p>Start with {@code FileReplacement}, through which every output is put in place. {@code Destination} tells files from
  * pipes, devices and descriptors, which {@code DirectOutput} writes. {@code FileAccess} keeps owners and permissions, and {@code
- * Audience} finds those for a file that quotes private input. The package is in this module because {@code ModelFile} needs it.
+ * InputPermissions} finds those for a file that quotes private input. The package is in this module because {@code ModelFile} needs it.
  */
 @NullMarked
 package org.parasift.classify.internal.file;

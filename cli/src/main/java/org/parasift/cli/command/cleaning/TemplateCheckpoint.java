@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.parasift.classify.SiteTemplates;
-import org.parasift.classify.internal.file.Audience;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.train.corpus.InputException;
@@ -46,7 +46,7 @@ record TemplateCheckpoint(Path file, String settings) {
     }
 
     void write(SiteTemplates learned) throws IOException {
-        Audience.OWNER.restrict(file); // templates are lines of the input
+        InputPermissions.OWNER.restrict(file); // templates are lines of the input
         AtomicFile.writeToDisk(file, out -> {
             out.write(head());
             TemplateFile.write(learned, out);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.file.Audience;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
@@ -76,7 +76,7 @@ public final class ReportOption {
                 : verb.positionalParameters().stream()
                         .flatMap(parameter -> parameter.stringValues().stream())
                         .toList();
-        Audience.of(inputs).createFolderAndRestrict(report);
+        InputPermissions.of(inputs).createFolderAndRestrict(report);
     }
 
     /** Returns the command line in shell syntax, without machine-specific folders. */

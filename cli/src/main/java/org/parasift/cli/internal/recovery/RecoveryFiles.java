@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.file.Audience;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
@@ -44,12 +44,12 @@ public record RecoveryFiles(
         if (isEmpty()) {
             return;
         }
-        Audience audience = Audience.of(inputs);
+        InputPermissions permissions = InputPermissions.of(inputs);
         for (Path path : paths()) {
-            audience.restrict(path);
+            permissions.restrict(path);
         }
         if (rejects != null) {
-            rejects.restrictFolderTo(audience);
+            rejects.restrictFolderTo(permissions);
         }
     }
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.file.Audience;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
@@ -31,7 +31,7 @@ public final class Rejects implements Closeable {
     private final boolean isFolder;
     private final boolean csvSafe;
     private final @Nullable OutputFormat named;
-    private Audience audience = Audience.OWNER;
+    private InputPermissions permissions = InputPermissions.OWNER;
     private @Nullable RejectsFolder folder;
     private @Nullable OriginalRecords records;
     private RecordOutput out = new RecordOutput(OutputStream.nullOutputStream(), "");
@@ -53,14 +53,14 @@ public final class Rejects implements Closeable {
     }
 
     /** Sets who may read the files of a folder. */
-    void restrictFolderTo(Audience readers) {
-        audience = readers;
+    void restrictFolderTo(InputPermissions readers) {
+        permissions = readers;
     }
 
     /** Opens the folder, or takes the file's output from {@code files} at the given index. */
     void open(@Nullable OutputFiles files, int index) throws IOException {
         if (isFolder || files == null) {
-            folder = new RejectsFolder(path, csvSafe, audience);
+            folder = new RejectsFolder(path, csvSafe, permissions);
         } else {
             out = files.out(index);
             array = new JsonArray(named == OutputFormat.JSON, files.isContinued(index));

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.classify.internal.file.Audience;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.document.Document;
@@ -25,7 +25,7 @@ import org.parasift.io.internal.write.OriginalRecords;
 final class RejectsFolder implements Closeable {
     private final Path path;
     private final boolean csvSafe;
-    private final Audience audience;
+    private final InputPermissions permissions;
     private final OutputFolder folder;
 
     /** The last number that this run has used for each name. */
@@ -34,8 +34,8 @@ final class RejectsFolder implements Closeable {
     /** The input file of the last article that was saved. A file's articles arrive consecutively. */
     private String lastSource = "";
 
-    RejectsFolder(Path path, boolean csvSafe, Audience audience) throws IOException {
-        this.audience = audience;
+    RejectsFolder(Path path, boolean csvSafe, InputPermissions permissions) throws IOException {
+        this.permissions = permissions;
         this.csvSafe = csvSafe;
         this.path = path;
         this.folder = OutputFolder.open(path, "");
@@ -56,7 +56,7 @@ final class RejectsFolder implements Closeable {
         do {
             file = NumberedNames.of(name, numbers.merge(name, 1, Integer::sum));
         } while (!isAvailable(file, content, guard) || !folder.take(file));
-        audience.createFolderAndRestrict(path.resolve(file));
+        permissions.createFolderAndRestrict(path.resolve(file));
         if (!folder.has(file)) {
             folder.write(file, content);
         }

@@ -54,7 +54,7 @@ class BuiltInTest {
 
     /** Gossip is spam from its first paragraph to its last, unless articles may be about anything. */
     @Test
-    void anArticleOnAnotherSubjectIsSpamUnlessAnySubjectWillDo() throws IOException {
+    void anArticleOnAnotherTopicIsSpamUnlessTheFilterIsOff() throws IOException {
         Path gossip = Files.writeString(fresh.resolve("gossip.txt"), """
                 Singer stuns in silver gown at the gala
 
@@ -81,7 +81,7 @@ class BuiltInTest {
 
     /** What a page has most of is not what its article is about. */
     @Test
-    void aShortArticleStaysAboveManyHeadlinesOnOtherSubjects() throws IOException {
+    void aShortArticleStaysAboveManyHeadlinesOnOtherTopics() throws IOException {
         List<String> paragraphs = new ArrayList<>(
                 List.of(
                         "Iraqi forces retake two villages near Mosul",

@@ -3,7 +3,7 @@ package org.parasift.token;
 import org.jspecify.annotations.Nullable;
 
 /** Bit flags for character content. The union of a segment's flags decides whether it is a token, and its kind. */
-final class Content {
+final class KindFlags {
     static final int LETTER = 1;
     static final int DIGIT = 1 << 1;
     static final int IDEOGRAPH = 1 << 2;
@@ -29,7 +29,7 @@ final class Content {
         }
     }
 
-    private Content() {}
+    private KindFlags() {}
 
     /** Returns the ordinal of a segment's kind, or -1 for whitespace, punctuation and symbols. */
     static byte kind(int content) {

@@ -26,9 +26,9 @@ import java.util.Set;
  * The users who can read every input of a run, and who may therefore read a file that quotes the input: everyone, one group, or
  * only the owner. An input is protected by its own POSIX permissions and by those of the folders above it. Pipes protect nothing.
  */
-public final class Audience {
+public final class InputPermissions {
     /** Admits only the owner of a file. */
-    public static final Audience OWNER = new Audience(Set.of(Optional.empty()));
+    public static final InputPermissions OWNER = new InputPermissions(Set.of(Optional.empty()));
 
     /** For the input files that not everyone can read, the group that can, or empty if only the owner can. */
     private final Set<Optional<GroupPrincipal>> files;
@@ -36,25 +36,25 @@ public final class Audience {
     /** The same for entering each folder above an input, by its real path. */
     private final Map<Path, Optional<GroupPrincipal>> folders = new HashMap<>();
 
-    private Audience(Set<Optional<GroupPrincipal>> files) {
+    private InputPermissions(Set<Optional<GroupPrincipal>> files) {
         this.files = files;
     }
 
     /** Examines files and folders by name, with {@code -} for standard input. Hidden entries of a folder are not inputs. */
-    public static Audience of(List<String> inputs) throws IOException {
-        Audience audience = new Audience(new HashSet<>());
+    public static InputPermissions of(List<String> inputs) throws IOException {
+        InputPermissions permissions = new InputPermissions(new HashSet<>());
         for (String name : inputs) {
             Path input = Path.of(name.equals("-") ? "/dev/stdin" : name);
             if (FileAccess.isPosix(input)) {
                 Files.walkFileTree(
-                        input, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, audience.new Survey(input));
+                        input, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, permissions.new Survey(input));
             }
         }
-        return audience;
+        return permissions;
     }
 
     /**
-     * Makes sure that only this audience can read what is next written to a name by {@link FileReplacement}, also while it is
+     * Makes sure that only these users can read what is next written to a name by {@link FileReplacement}, also while it is
      * incomplete. Does nothing for a stream, or if the name's folder is missing.
      */
     public void restrict(Path name) throws IOException {
