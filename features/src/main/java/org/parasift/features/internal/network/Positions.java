@@ -10,23 +10,23 @@ final class Positions {
     private final DistinctKeys trigrams = new DistinctKeys();
     private int[] copies = {};
 
-    void encode(List<Content> contents, List<EncodedUnit> units, int size) {
-        addPlaces(contents, units, size);
-        addRepetitions(contents, units, size);
+    void encode(List<UnitSummary> summaries, List<EncodedUnit> units, int size) {
+        addPlaces(summaries, units, size);
+        addRepetitions(summaries, units, size);
     }
 
-    private static void addPlaces(List<Content> contents, List<EncodedUnit> units, int size) {
+    private static void addPlaces(List<UnitSummary> summaries, List<EncodedUnit> units, int size) {
         long length = 1;
         long proseAfter = 0;
         for (int i = 0; i < size; i++) {
-            length += contents.get(i).length;
-            proseAfter += prose(contents.get(i));
+            length += summaries.get(i).length;
+            proseAfter += prose(summaries.get(i));
         }
         long offset = 0;
         long proseBefore = 0;
         for (int i = 0; i < size; i++) {
             EncodedUnit unit = units.get(i);
-            proseAfter -= prose(contents.get(i));
+            proseAfter -= prose(summaries.get(i));
             unit.set(Input.POSITION_INDEX, (double) i / size);
             unit.set(Input.POSITION_OFFSET, (double) offset / length);
             unit.set(Input.POSITION_NEAR_START, 1.0 / (1 + i));
@@ -34,35 +34,35 @@ final class Positions {
             unit.set(Input.POSITION_UNITS, Scales.log(size, 150) / 3 - 1);
             unit.set(Input.POSITION_PROSE_BEFORE, Scales.prose(proseBefore));
             unit.set(Input.POSITION_PROSE_AFTER, Scales.prose(proseAfter));
-            offset += contents.get(i).length;
-            proseBefore += prose(contents.get(i));
+            offset += summaries.get(i).length;
+            proseBefore += prose(summaries.get(i));
         }
     }
 
-    private static int prose(Content content) {
-        return content.isProse() ? content.length : 0;
+    private static int prose(UnitSummary summary) {
+        return summary.isProse() ? summary.length : 0;
     }
 
-    private void addRepetitions(List<Content> contents, List<EncodedUnit> units, int size) {
+    private void addRepetitions(List<UnitSummary> summaries, List<EncodedUnit> units, int size) {
         int count = 0;
         for (int i = 0; i < size; i++) {
-            count += contents.get(i).trigramCount;
+            count += summaries.get(i).trigramCount;
         }
         identities.clear(size + 1);
         trigrams.clear(count + 1);
         copies = Buffers.zeroed(copies, size);
         for (int i = 0; i < size; i++) {
-            Content content = contents.get(i);
-            units.get(i).set(Input.REPETITION_EQUAL_BEFORE, copies[identities.number(content.identity)]++ > 0);
+            UnitSummary summary = summaries.get(i);
+            units.get(i).set(Input.REPETITION_EQUAL_BEFORE, copies[identities.number(summary.identity)]++ > 0);
             int earlier = trigrams.size();
             int repeated = 0;
-            for (int t = 0; t < content.trigramCount; t++) {
-                repeated += trigrams.number(content.trigrams[t]) < earlier ? 1 : 0;
+            for (int t = 0; t < summary.trigramCount; t++) {
+                repeated += trigrams.number(summary.trigrams[t]) < earlier ? 1 : 0;
             }
-            units.get(i).set(Input.REPETITION_TRIGRAMS_BEFORE, repeated / (content.trigramCount + 1.0));
+            units.get(i).set(Input.REPETITION_TRIGRAMS_BEFORE, repeated / (summary.trigramCount + 1.0));
         }
         for (int i = 0; i < size; i++) {
-            units.get(i).set(Input.REPETITION_EQUAL, copies[identities.find(contents.get(i).identity)] > 1);
+            units.get(i).set(Input.REPETITION_EQUAL, copies[identities.find(summaries.get(i).identity)] > 1);
         }
     }
 }

@@ -18,20 +18,20 @@ final class SharedWords {
     private int[] visitedBy = {};
     private int[] inNext = {};
 
-    void encode(List<Content> contents, List<EncodedUnit> units, int size, int openingEnd) {
-        index(contents, size);
+    void encode(List<UnitSummary> summaries, List<EncodedUnit> units, int size, int openingEnd) {
+        index(summaries, size);
         for (int i = 0; i < size; i++) {
-            for (int w = 0; i + 1 < size && w < contents.get(i + 1).words; w++) {
-                inNext[contents.get(i + 1).stemNumbers[w]] = i + 1;
+            for (int w = 0; i + 1 < size && w < summaries.get(i + 1).words; w++) {
+                inNext[summaries.get(i + 1).stemNumbers[w]] = i + 1;
             }
-            compare(i, contents.get(i), units.get(i), openingEnd);
+            compare(i, summaries.get(i), units.get(i), openingEnd);
         }
     }
 
-    private void index(List<Content> contents, int size) {
+    private void index(List<UnitSummary> summaries, int size) {
         int words = 0;
         for (int i = 0; i < size; i++) {
-            words += contents.get(i).words;
+            words += summaries.get(i).words;
         }
         stems.clear(words);
         firstUnit = Buffers.fit(firstUnit, words);
@@ -40,15 +40,15 @@ final class SharedWords {
         visitedBy = Buffers.zeroed(visitedBy, words);
         inNext = Buffers.zeroed(inNext, words);
         for (int i = 0; i < size; i++) {
-            Content content = contents.get(i);
-            for (int w = 0; w < content.words; w++) {
+            UnitSummary summary = summaries.get(i);
+            for (int w = 0; w < summary.words; w++) {
                 int known = stems.size();
-                int stem = stems.number(content.stems[w]);
-                content.stemNumbers[w] = stem;
+                int stem = stems.number(summary.stems[w]);
+                summary.stemNumbers[w] = stem;
                 if (stem == known) {
                     firstUnit[stem] = i;
                 }
-                if (content.isProse() && (stem == known || lastUnit[stem] != i)) {
+                if (summary.isProse() && (stem == known || lastUnit[stem] != i)) {
                     proseUnits[stem]++;
                 }
                 lastUnit[stem] = i;
@@ -56,16 +56,16 @@ final class SharedWords {
         }
     }
 
-    private void compare(int i, Content content, EncodedUnit unit, int openingEnd) {
+    private void compare(int i, UnitSummary summary, EncodedUnit unit, int openingEnd) {
         float[] numbers = unit.numbers();
-        int own = content.isProse() ? 1 : 0;
+        int own = summary.isProse() ? 1 : 0;
         float total = 0;
-        for (int w = 0; w < content.words; w++) {
-            int stem = content.stemNumbers[w];
+        for (int w = 0; w < summary.words; w++) {
+            int stem = summary.stemNumbers[w];
             if (visitedBy[stem] == i + 1) {
                 continue;
             }
-            float weight = content.weights[w];
+            float weight = summary.weights[w];
             int first = firstUnit[stem];
             int inProse = less(own, proseUnits[stem]);
             int farBefore = less(first, i - NEAR);
@@ -81,7 +81,7 @@ final class SharedWords {
             add(numbers, Input.COHESION_DISTANT_BEFORE, farBefore, weight);
             add(numbers, Input.COHESION_DISTANT_AFTER, farAfter, weight);
             add(numbers, Input.COHESION_OPENING, less(first, openingEnd), weight);
-            if (content.isName[w]) {
+            if (summary.isName[w]) {
                 add(numbers, Input.COHESION_SHARED_NAMES, inProse, 1);
                 add(numbers, Input.COHESION_OWN_NAMES, 1 - inProse, 1);
                 add(numbers, Input.COHESION_DISTANT_NAMES, farBefore | farAfter, 1);

@@ -28,13 +28,13 @@ final class Similarities {
         this.none = new float[dimensions];
     }
 
-    void encode(List<Content> contents, List<EncodedUnit> units, int size, int openingEnd) {
-        accumulate(contents, size);
-        findNearest(contents, size);
+    void encode(List<UnitSummary> summaries, List<EncodedUnit> units, int size, int openingEnd) {
+        accumulate(summaries, size);
+        findNearest(summaries, size);
         distant = Buffers.fit(distant, size);
         int prose = 0;
         for (int i = 0; i < size; i++) {
-            float[] own = contents.get(i).vector;
+            float[] own = summaries.get(i).vector;
             EncodedUnit unit = units.get(i);
             int nearStart = Math.max(0, i - SharedWords.NEAR);
             int nearEnd = Math.min(size, i + SharedWords.NEAR + 1);
@@ -46,11 +46,11 @@ final class Similarities {
             unit.set(
                     Input.MEANING_OPENING,
                     cosine(own, 0, Math.min(i, openingEnd), Math.min(i + 1, openingEnd), openingEnd));
-            unit.set(Input.MEANING_FIRST, Cosines.dot(own, i > 0 ? contents.get(0).vector : none));
-            unit.set(Input.MEANING_PREVIOUS, Cosines.dot(own, i > 0 ? contents.get(i - 1).vector : none));
-            unit.set(Input.MEANING_NEXT, Cosines.dot(own, i + 1 < size ? contents.get(i + 1).vector : none));
+            unit.set(Input.MEANING_FIRST, Cosines.dot(own, i > 0 ? summaries.get(0).vector : none));
+            unit.set(Input.MEANING_PREVIOUS, Cosines.dot(own, i > 0 ? summaries.get(i - 1).vector : none));
+            unit.set(Input.MEANING_NEXT, Cosines.dot(own, i + 1 < size ? summaries.get(i + 1).vector : none));
             unit.set(Input.MEANING_NEAREST, nearest[i]);
-            if (contents.get(i).isProse()) {
+            if (summaries.get(i).isProse()) {
                 distant[prose++] = toDistant;
             }
         }
@@ -62,17 +62,17 @@ final class Similarities {
         }
     }
 
-    private void accumulate(List<Content> contents, int size) {
+    private void accumulate(List<UnitSummary> summaries, int size) {
         if (sums.length <= size) {
             sums = new float[Math.max(size + 1, 2 * sums.length)][dimensions];
         }
         for (int i = 0; i < size; i++) {
-            Content content = contents.get(i);
-            float weight = Math.min(content.length, FULL_WEIGHT) / (float) FULL_WEIGHT;
+            UnitSummary summary = summaries.get(i);
+            float weight = Math.min(summary.length, FULL_WEIGHT) / (float) FULL_WEIGHT;
             float[] before = sums[i];
             float[] after = sums[i + 1];
             for (int d = 0; d < dimensions; d++) {
-                after[d] = before[d] + weight * content.vector[d];
+                after[d] = before[d] + weight * summary.vector[d];
             }
         }
     }
@@ -90,12 +90,12 @@ final class Similarities {
     }
 
     /** Finds each unit's greatest similarity to a unit of prose in its surroundings. Each pair is compared once. */
-    private void findNearest(List<Content> contents, int size) {
+    private void findNearest(List<UnitSummary> summaries, int size) {
         nearest = Buffers.zeroed(nearest, size);
         for (int i = 0; i < size; i++) {
-            Content first = contents.get(i);
+            UnitSummary first = summaries.get(i);
             for (int j = i + SharedWords.NEAR + 1; j < Math.min(size, i + NEAREST_RANGE + 1); j++) {
-                Content second = contents.get(j);
+                UnitSummary second = summaries.get(j);
                 float similarity = Cosines.dot(first.vector, second.vector);
                 nearest[i] = Math.max(nearest[i], second.isProse() ? similarity : 0);
                 nearest[j] = Math.max(nearest[j], first.isProse() ? similarity : 0);

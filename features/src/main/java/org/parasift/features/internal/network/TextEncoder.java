@@ -11,7 +11,7 @@ import org.parasift.features.Subwords;
  */
 public final class TextEncoder {
     /** The length from which a unit counts as prose. */
-    public static final int PROSE = Content.PROSE;
+    public static final int PROSE = UnitSummary.PROSE;
 
     /** Brings the pretrained vector, which has length 1, to the scale of the other inputs. */
     private static final float VECTOR_SCALE = 2;
@@ -26,7 +26,7 @@ public final class TextEncoder {
     private final Positions positions = new Positions();
     private final SharedWords sharedWords = new SharedWords();
     private final Similarities similarities;
-    private final List<Content> contents = new ArrayList<>();
+    private final List<UnitSummary> summaries = new ArrayList<>();
     private final List<EncodedUnit> units = new ArrayList<>();
     private boolean otherLanguage;
     private int size;
@@ -59,16 +59,16 @@ public final class TextEncoder {
     private EncodedUnit addSymbols() {
         if (size == units.size()) {
             units.add(new EncodedUnit(vectors.size(), UnitWording.MAX_FEATURES));
-            contents.add(new Content(vectors, subwords, vectorSum));
+            summaries.add(new UnitSummary(vectors, subwords, vectorSum));
         }
         EncodedUnit unit = units.get(size);
-        Content content = contents.get(size++);
+        UnitSummary summary = summaries.get(size++);
         unit.clear();
         unit.set(Input.LAYOUT_OTHER_LANGUAGE, otherLanguage);
         UnitWording.encode(symbols, unit);
-        content.read(symbols, otherLanguage);
-        for (int d = 0; d < content.vector.length; d++) {
-            unit.numbers()[Input.COUNT + d] = VECTOR_SCALE * content.vector[d];
+        summary.read(symbols, otherLanguage);
+        for (int d = 0; d < summary.vector.length; d++) {
+            unit.numbers()[Input.COUNT + d] = VECTOR_SCALE * summary.vector[d];
         }
         return unit;
     }
@@ -77,11 +77,11 @@ public final class TextEncoder {
     public void finish(long prose) {
         int openingEnd = 0;
         for (int found = 0; found < OPENING && openingEnd < size; openingEnd++) {
-            found += contents.get(openingEnd).isProse() ? 1 : 0;
+            found += summaries.get(openingEnd).isProse() ? 1 : 0;
         }
-        positions.encode(contents, units, size);
-        sharedWords.encode(contents, units, size, openingEnd);
-        similarities.encode(contents, units, size, openingEnd);
+        positions.encode(summaries, units, size);
+        sharedWords.encode(summaries, units, size, openingEnd);
+        similarities.encode(summaries, units, size, openingEnd);
         for (int i = 0; i < size; i++) {
             units.get(i).set(Input.LAYOUT_PROSE, Scales.prose(prose));
         }

@@ -12,7 +12,7 @@ import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
 
 /** What one unit is about, for comparing it with the others. Reusable. */
-final class Content implements Subwords.Sink {
+final class UnitSummary implements Subwords.Sink {
     /** The length from which a unit counts as prose. */
     static final int PROSE = 100;
 
@@ -56,8 +56,8 @@ final class Content implements Subwords.Sink {
     private char[] chars = {};
     private int lastStart;
 
-    /** Creates a content. Those of one thread can share the last two arguments, which must be made from the vectors. */
-    Content(SubwordVectors vectors, Subwords subwords, RowSum sum) {
+    /** Creates an empty summary. Those of one thread can share the last two arguments, which must be made from the vectors. */
+    UnitSummary(SubwordVectors vectors, Subwords subwords, RowSum sum) {
         this.vectors = vectors;
         this.subwords = subwords;
         this.sum = sum;
