@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.cli.internal.folder.EarlierResults;
 import org.parasift.cli.internal.folder.FolderNames;
 import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.internal.folder.FolderTarget;
@@ -28,6 +29,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private final CleanedRecords.Options options;
     private final FolderTarget target;
     private final FolderNames names;
+    private final EarlierResults earlier;
     private final @Nullable RecordOutput spans;
     private final DocumentRun run;
 
@@ -51,6 +53,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         this.target = target;
         this.names =
                 new FolderNames(target.path(), target.files(), cleaning.input().readOptions(), options.format());
+        this.earlier = new EarlierResults(target.files(), cleaning.input().readOptions());
         this.spans = spans;
         this.run = run;
     }
@@ -69,12 +72,22 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private CleanedRecord clean(Document document) {
         Name name = names.of(document);
         try {
-            return document instanceof Document.Text && target.isFinished(name)
+            return document instanceof Document.Text && target.isFinished(name) && !mayBeEarlierResult(name)
                     ? CleanedRecord.SKIPPED
                     : cleaning.clean(new CleanedRecords(options), document, name.path());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns whether a source in the folder cannot be replaced, and the file for its result is protected. */
+    private boolean mayBeEarlierResult(Name name) {
+        return name.obstacle().isPresent() && conflict(name).isPresent();
+    }
+
+    @Override
+    public boolean ignores(Document document) {
+        return earlier.contains(document);
     }
 
     @Override
@@ -93,6 +106,12 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
         Optional<String> conflict = conflict(name);
         if (conflict.isPresent() && !omitted) {
+            if (mayBeEarlierResult(name) && earlier.recognize(text, name, entry.text())) {
+                unreplaced.add(
+                        "already written by an earlier run",
+                        target.path().resolve(name.path()).toString());
+                return ""; // nothing changes, so the earlier log still restores the file
+            }
             return fail(name, "--out-dir would overwrite " + conflict.get());
         }
         if (conflict.isEmpty() && !target.files().take(name.path())) {
@@ -152,6 +171,9 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     @Override
     public void skip(Document document) throws IOException {
         Name name = names.of(document);
+        if (document instanceof Document.Text text && mayBeEarlierResult(name)) {
+            earlier.recognize(text, name, clean(text).entry().get().text());
+        }
         boolean named = document instanceof Document.Text
                 && conflict(name).isEmpty()
                 && target.files().take(name.path());

@@ -38,6 +38,11 @@ public final class DocumentRun {
         /** Receives an article that was read but could not be processed, before its failure is written. */
         default void failed(Document.Text text) throws IOException {}
 
+        /** Returns whether a record is to be neither written nor reported as a failure. Called in input order. */
+        default boolean ignores(Document document) {
+            return false;
+        }
+
         /** Skips a record that an interrupted run has written. */
         default void skip(Document document) throws IOException {}
 
@@ -184,7 +189,9 @@ public final class DocumentRun {
             Document document = documents.next();
             count(document);
             aligned |= landmark.equals(files.landmark());
-            sink.skip(document);
+            if (!sink.ignores(document)) {
+                sink.skip(document);
+            }
         }
         // Another record limit can split the input differently, and skipping by count would then lose or repeat
         // records.
@@ -217,7 +224,8 @@ public final class DocumentRun {
     }
 
     private <R> void write(Done<R> done, Sink<R> sink, InputReadings.Reading documents) throws IOException {
-        if (done.document() instanceof Document.Failed failure) {
+        boolean wanted = !sink.ignores(done.read());
+        if (wanted && done.document() instanceof Document.Failed failure) {
             if (replacesInput) {
                 throw new IOException(failure.reason() + "; the input was left unchanged");
             }
@@ -230,7 +238,9 @@ public final class DocumentRun {
             }
         }
         count(done.document());
-        sink.write(done.document(), done.record());
+        if (wanted) {
+            sink.write(done.document(), done.record());
+        }
         if (files != null) {
             files.done(records, failed, landmark);
         }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
+import org.parasift.cli.testing.FolderState;
 
 class PressExportTest {
     private static final Path DOWNLOADS =
@@ -101,11 +102,63 @@ class PressExportTest {
         assertThat(root.resolve("a.docx.txt")).content().contains("Geneva");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"--to=text", "--to=jsonl", "--to=json", "--markdown", "--resume", "--strict", "--skip-off-topic"
+            })
+    void aSecondRunInPlaceLeavesTheResultsOfTheFirst(String option) throws IOException {
+        Path folder = irreplaceableFiles();
+        succeed("clean", folder, "--out-dir", folder, option);
+        var first = FolderState.of(folder);
+        assertThat(succeed("clean", folder, "--out-dir", folder, option).err())
+                .contains("already written by an earlier run", "read      7 articles");
+        assertThat(FolderState.of(folder)).isEqualTo(first);
+    }
+
+    @Test
+    void aSecondRunInPlaceCanBeResumedAndUndone() throws IOException {
+        Path folder = irreplaceableFiles();
+        String log = root.resolve("log.jsonl").toString();
+        String[] clean = {"clean", folder.toString(), "--out-dir", folder.toString(), "--removed", log, "--resume"};
+        succeed((Object[]) clean);
+        var first = FolderState.of(folder);
+        Path blank = Files.createFile(folder.resolve("march/Factiva.html_0.txt")); // between a source and its results
+        Run.interruptAtMessage(root, "html_0.txt", clean);
+        assertThat(Run.in(root, "", (Object[]) clean).err()).contains(" 1 failed");
+        Files.delete(blank);
+        assertThat(FolderState.of(folder)).isEqualTo(first);
+        assertThat(Path.of(log)).content().doesNotContain("html_1");
+        succeed("restore", folder, "--out-dir", folder, "--removed", root.resolve("log-2.jsonl"));
+    }
+
+    @Test
+    void aSecondRunInPlaceDoesNotOverwriteAnEditedResult() throws IOException {
+        wordFile();
+        succeed("clean", root, "--out-dir", root, "--keep", "envoys");
+        Path edited = Files.writeString(root.resolve("a.docx.txt"), "The envoys met in Vienna.\n");
+        Run second = Run.in(root, "", "clean", root, "--out-dir", root, "--keep", "envoys");
+        assertThat(second.code()).isOne();
+        assertThat(second.err()).contains("would overwrite the input");
+        assertThat(edited).content().contains("Vienna");
+    }
+
     @Test
     void aWordNameIsRefusedOnlyForWordInput() throws IOException {
         Path output = root.resolve("clean.docx");
         assertThat(Run.in(root, "", "clean", wordFile(), "-o", output).err()).contains("cannot write this format");
         succeed("clean", DOWNLOADS, "-o", output);
+    }
+
+    /** Returns a folder with a Word file, a page and two exports, one of which has an off-topic article. */
+    private Path irreplaceableFiles() throws IOException {
+        Path folder = root.resolve("in");
+        Path march = Files.createDirectories(folder.resolve("march"));
+        Files.move(wordFile(), folder.resolve("a.docx"));
+        Files.writeString(folder.resolve("page.html"), "<html><body><p>The envoys met in Vienna.</p></body></html>");
+        for (String export : List.of("Factiva.html", "ProQuestDocuments.txt")) {
+            Files.copy(DOWNLOADS.resolve(export), march.resolve(export));
+        }
+        return folder;
     }
 
     private Path wordFile() throws IOException {

@@ -1,0 +1,59 @@
+package org.parasift.cli.internal.folder;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import org.parasift.cli.internal.folder.FolderNames.Name;
+import org.parasift.cli.output.OutputFolder;
+import org.parasift.io.ArticleIO;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+
+/**
+ * Recognizes the results that an earlier in-place run wrote next to files that it could not replace, such as {@code a.docx.txt}.
+ * They are inputs of the next run. Only a file with exactly the new result counts, because any other may be the user's. Not
+ * thread-safe.
+ */
+public final class EarlierResults {
+    private final OutputFolder folder;
+    private final ReadOptions options;
+    private final Set<Path> files = new HashSet<>();
+
+    /** The file of an emptied article is read as a failure, which has no origin to compare. */
+    private final Set<Document> failures = new HashSet<>();
+
+    public EarlierResults(OutputFolder folder, ReadOptions options) {
+        this.folder = folder;
+        this.options = options;
+    }
+
+    /** Returns whether an article's file already has this result, and remembers the file if so. */
+    public boolean recognize(Document.Text source, Name name, String result) throws IOException {
+        if (!folder.has(name.path(), result.getBytes(StandardCharsets.UTF_8))) {
+            return false;
+        }
+        Path own = Path.of(source.origin().file());
+        Path file = own.resolveSibling(Path.of(name.path()).getFileName());
+        if (!Files.isRegularFile(file) || Files.isSameFile(file, own)) {
+            return false; // the source is only linked into the folder, or is that file itself
+        }
+        files.add(file);
+        try (Documents documents = ArticleIO.open(file, options)) {
+            if (documents.hasNext() && documents.next() instanceof Document.Failed failure) {
+                failures.add(failure);
+            }
+        }
+        return true;
+    }
+
+    /** Returns whether a record was read from a file that has been recognized. */
+    public boolean contains(Document document) {
+        return document instanceof Document.Text text
+                ? !files.isEmpty() && files.contains(Path.of(text.origin().file()))
+                : failures.contains(document);
+    }
+}
