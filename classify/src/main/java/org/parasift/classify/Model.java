@@ -99,7 +99,7 @@ import org.parasift.features.Knowledge;
  *   </tr>
  * </table>
  *
- * <p>The exception is always an {@link IllegalArgumentException}. Labels, calibration, policy and manifest apply to every kind. In
+ * <p>"Throws" refers to an {@link IllegalArgumentException}. Labels, calibration, policy and manifest apply to every kind. In
  * method names, "subject" means topic.
  */
 public final class Model {
