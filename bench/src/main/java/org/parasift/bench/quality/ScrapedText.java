@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,14 +21,13 @@ import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.text.Article;
-import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.NewsData;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.NewsExamples.Source;
 
 /** Scores cleaners on scraped articles in other languages, from sites that the built-in model was not trained on. */
 public final class ScrapedText {
@@ -61,19 +61,11 @@ public final class ScrapedText {
     private List<Example> read(Path file) throws IOException {
         LabelTable table = LabelTable.read(file);
         hashes.put(String.valueOf(file.getFileName()), table.hash());
-        Map<String, Article> articles = new HashMap<>();
-        List<Example> rows = new ArrayList<>();
-        for (LabelTable.Row row : table.rows()) {
-            if (!records.containsKey(row.article())) {
-                throw new InputException(
-                        file.toString(), row.line(), "article " + row.article(), "an id in " + ARTICLES);
-            }
-            Article article =
-                    articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, field(id, "text")));
-            String site = field(row.article(), "site");
-            rows.add(new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line()));
-        }
-        return rows;
+        return NewsExamples.join(file, table, this::source, ARTICLES);
+    }
+
+    private Optional<Source> source(String id) {
+        return records.containsKey(id) ? Optional.of(new Source(field(id, "text"), field(id, "site"))) : Optional.empty();
     }
 
     /** Returns the rows of the test set. */

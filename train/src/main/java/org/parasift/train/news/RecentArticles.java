@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.NewsExamples.Source;
 
 /**
  * The labelled articles of {@value #FILE}, as various scrapers saved them. The training rows never include a site of
@@ -106,19 +108,11 @@ public record RecentArticles(
             throws IOException {
         LabelTable table = LabelTable.read(file);
         hashes.put(FOLDER + "/" + file.getFileName(), table.hash());
-        Map<String, Article> articles = new HashMap<>();
-        List<Example> rows = new ArrayList<>();
-        for (LabelTable.Row row : table.rows()) {
-            JsonNode source = sources.get(row.article());
-            if (source == null) {
-                throw new InputException(file.toString(), row.line(), "article " + row.article(), "an id in " + FILE);
-            }
-            String text = source.path("text").asText();
-            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, text));
-            rows.add(NewsExamples.example(
-                    file, row, article, NewsExamples.domain(source.path("site").asText())));
-        }
-        return List.copyOf(rows);
+        return NewsExamples.join(file, table, id -> Optional.ofNullable(sources.get(id)).map(RecentArticles::source), FILE);
+    }
+
+    private static Source source(JsonNode record) {
+        return new Source(record.path("text").asText(), NewsExamples.domain(record.path("site").asText()));
     }
 
     /** Removes the rows that share a site with the test set, or an agency story. */

@@ -14,16 +14,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.text.Article;
-import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Hashes;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.markup.LabelledPage;
 import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.NewsExamples.Source;
 
 /** Reads the training texts in languages other than English. None is from a site that results are reported on. */
 public final class OtherLanguageData {
@@ -158,28 +156,21 @@ public final class OtherLanguageData {
     }
 
     private void readLabels(Path file, Map<String, String> sources) throws IOException {
-        Map<String, Article> articles = new HashMap<>();
-        List<Example> rows = new ArrayList<>();
-        for (LabelTable.Row row : LabelTable.read(hashed(file)).rows()) {
-            String text = sources.get(row.article());
-            if (text == null) {
-                throw new InputException(
-                        file.toString(), row.line(), "article " + row.article(), "an id in the data file of that name");
-            }
-            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, text));
-            rows.add(NewsExamples.example(file, row, article, origin(article).site()));
-        }
-        addArticles(rows);
+        addArticles(NewsExamples.join(
+                file,
+                LabelTable.read(hashed(file)),
+                id -> Optional.ofNullable(sources.get(id)).map(text -> new Source(text, origin(id).site())),
+                "the data file of that name"));
     }
 
     private void addArticles(List<Example> rows) {
         for (List<Example> article : Example.byArticle(rows).values()) {
-            add(new LanguageText(origin(article.get(0).article()).language(), false, article));
+            add(new LanguageText(origin(article.get(0).article().id()).language(), false, article));
         }
     }
 
-    private Origin origin(Article article) {
-        return origins.getOrDefault(article.id(), new Origin("", LanguageText.UNNAMED));
+    private Origin origin(String id) {
+        return origins.getOrDefault(id, new Origin("", LanguageText.UNNAMED));
     }
 
     private void add(LanguageText text) {

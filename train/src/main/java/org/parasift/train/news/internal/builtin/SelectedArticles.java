@@ -8,15 +8,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.parasift.text.Article;
-import org.parasift.text.ParagraphSplitter;
+import org.jspecify.annotations.Nullable;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.NewsExamples.Source;
 
 /**
  * Reads the articles that were labelled because an earlier model found them hard. They train the model, but are not
@@ -90,28 +92,22 @@ public final class SelectedArticles {
 
     private static List<LanguageText> join(
             Path file, LabelTable table, Map<String, JsonNode> records, Map<String, JsonNode> origins) {
-        Map<String, Article> articles = new HashMap<>();
-        Map<String, String> languages = new HashMap<>();
-        List<Example> rows = new ArrayList<>();
-        for (LabelTable.Row row : table.rows()) {
-            JsonNode record = records.get(row.article());
-            JsonNode origin = origins.get(row.article());
-            if (record == null || origin == null) {
-                throw new InputException(
-                        file.toString(), row.line(), "article " + row.article(), "an id in the data file of that name");
-            }
-            // A web page has the text of its article in "body".
-            String text = record.path(record.has("text") ? "text" : "body").asText();
-            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, text));
-            languages.put(row.article(), origin.path("language").asText());
-            rows.add(NewsExamples.example(
-                    file, row, article, NewsExamples.domain(origin.path("site").asText())));
-        }
+        List<Example> rows = NewsExamples.join(
+                file, table, id -> source(records.get(id), origins.get(id)), "the data file of that name");
         List<LanguageText> texts = new ArrayList<>();
         Example.byArticle(rows).forEach((id, own) -> {
-            String language = languages.getOrDefault(id, "");
+            String language = Objects.requireNonNull(origins.get(id)).path("language").asText();
             texts.add(new LanguageText(language.isEmpty() ? LanguageText.UNNAMED : language, false, own));
         });
         return texts;
+    }
+
+    private static Optional<Source> source(@Nullable JsonNode record, @Nullable JsonNode origin) {
+        if (record == null || origin == null) {
+            return Optional.empty();
+        }
+        // A web page has the text of its article in "body".
+        String text = record.path(record.has("text") ? "text" : "body").asText();
+        return Optional.of(new Source(text, NewsExamples.domain(origin.path("site").asText())));
     }
 }

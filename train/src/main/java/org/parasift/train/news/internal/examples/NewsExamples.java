@@ -1,9 +1,15 @@
 package org.parasift.train.news.internal.examples;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
@@ -24,6 +30,9 @@ public final class NewsExamples {
     /** Second-level domains below which registrations are made in some countries, as in {@code co.uk}. */
     private static final Set<String> SECOND_LEVEL = Set.of("ac", "co", "com", "edu", "gov", "net", "org");
 
+    /** The text and site of an article that a label file refers to. */
+    public record Source(String text, String site) {}
+
     private NewsExamples() {}
 
     public static boolean isSpam(Example row) {
@@ -33,6 +42,27 @@ public final class NewsExamples {
     /** Whether a row's label comes from a benchmark's ground truth, which is too noisy for the first stage and for metrics. */
     public static boolean isWebPage(Example row) {
         return row.article().id().startsWith(WEB_PAGE);
+    }
+
+    /**
+     * Joins the rows of a label file with their articles, in the order of the file.
+     *
+     * @param sources finds an article by its ID
+     * @param sourceName names the file with the articles, for error messages
+     * @throws InputException if a row has no article or does not match it
+     */
+    public static List<Example> join(
+            Path file, LabelTable table, Function<String, Optional<Source>> sources, String sourceName) {
+        Map<String, Article> articles = new HashMap<>();
+        List<Example> rows = new ArrayList<>();
+        for (LabelTable.Row row : table.rows()) {
+            Source source = sources.apply(row.article())
+                    .orElseThrow(() -> new InputException(
+                            file.toString(), row.line(), "article " + row.article(), "an id in " + sourceName));
+            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, source.text()));
+            rows.add(example(file, row, article, source.site()));
+        }
+        return List.copyOf(rows);
     }
 
     /** Joins a row of a label file with its article; throws {@link InputException} if they do not match. */
