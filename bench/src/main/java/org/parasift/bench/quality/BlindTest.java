@@ -6,11 +6,9 @@ import java.util.Map;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Prediction;
-import org.parasift.train.news.NewsData;
 import org.parasift.train.news.RecentArticles;
+import org.parasift.train.news.internal.measures.CleanedLine;
 
 /** Scores cleaners on the blind test set. It reports totals only, so that nobody can tune on the errors. */
 public final class BlindTest {
@@ -27,7 +25,7 @@ public final class BlindTest {
         List<List<Object>> rows = new ArrayList<>();
         List<SpamScores> own = new ArrayList<>();
         cleaners.forEach((name, cleaner) -> {
-            own.add(SpamScores.of(removals(cleaner.anySubject(), data.test()), SEED));
+            own.add(SpamScores.of(CleanedLine.removals(cleaner.anySubject(), data.test()), SEED));
             rows.add(row(name, own.get(own.size() - 1)));
         });
         List<Example> counted = data.test().stream().filter(Example::counts).toList();
@@ -54,21 +52,6 @@ public final class BlindTest {
                         articles,
                         own.get(0).f1().value(),
                         100 * own.get(0).kept().value());
-    }
-
-    /** Cleans each article and predicts spam for the lines that are removed. Uncertain rows are skipped. */
-    static List<Prediction> removals(ArticleCleaner cleaner, List<Example> rows) {
-        List<Prediction> predictions = new ArrayList<>();
-        for (List<Example> article : Example.byArticle(rows).values()) {
-            CleanedArticle cleaned = cleaner.clean(article.get(0).article());
-            for (Example row : article) {
-                if (row.counts()) {
-                    int spam = cleaned.isRemoved(row.paragraph()) ? 1 : 0;
-                    predictions.add(new Prediction(row, NewsData.LABELS.get(spam), List.of(1.0 - spam, 1.0 * spam)));
-                }
-            }
-        }
-        return predictions;
     }
 
     private static List<Object> row(String name, SpamScores of) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.parasift.bench.report.ScoreReport;
@@ -28,6 +26,8 @@ import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.NewsData;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.NewsExamples.Source;
+import org.parasift.train.news.internal.measures.CleanedLine;
+import org.parasift.train.news.internal.measures.RemovalCounts;
 
 /** Scores cleaners on scraped articles in other languages, from sites that the built-in model was not trained on. */
 public final class ScrapedText {
@@ -90,7 +90,7 @@ public final class ScrapedText {
      */
     public ScoreReport report(Map<String, ArticleCleaner> cleaners) {
         ArticleCleaner first = cleaners.values().iterator().next().anySubject();
-        List<Prediction> predictions = BlindTest.removals(first, test);
+        List<Prediction> predictions = CleanedLine.removals(first, test);
         List<Table> tables = List.of(overall(cleaners), byLanguage(predictions), thresholds(first));
         SpamScores scores = SpamScores.of(predictions, SEED);
         return new ScoreReport("scraped", "Scraped text in other languages", tables, hashes, describe(test))
@@ -104,7 +104,7 @@ public final class ScrapedText {
     private Table overall(Map<String, ArticleCleaner> cleaners) {
         List<List<Object>> rows = new ArrayList<>();
         cleaners.forEach((name, cleaner) -> {
-            List<Prediction> predictions = BlindTest.removals(cleaner.anySubject(), test);
+            List<Prediction> predictions = CleanedLine.removals(cleaner.anySubject(), test);
             rows.add(row(name, SpamScores.of(predictions, SEED)));
         });
         SpamScores.ofRules(test.stream().filter(Example::counts).toList(), SEED)
@@ -122,16 +122,17 @@ public final class ScrapedText {
 
     private Table byLanguage(List<Prediction> predictions) {
         List<List<Object>> rows = new ArrayList<>();
-        groups(predictions, this::language).forEach((language, own) -> {
-            List<Prediction> spam = withLabel(own, NewsData.SPAM);
-            List<Prediction> story = withLabel(own, NewsData.ON_TOPIC);
+        Map<String, List<Prediction>> languages = predictions.stream()
+                .collect(Collectors.groupingBy(row -> language(row.example()), TreeMap::new, Collectors.toList()));
+        languages.forEach((language, own) -> {
+            RemovalCounts counts = RemovalCounts.of(own);
             rows.add(List.of(
                     Locale.forLanguageTag(language).getDisplayLanguage(Locale.ENGLISH),
-                    groups(own, Example::site).size(),
-                    spam.size(),
-                    spam.size() - errors(spam),
-                    story.size(),
-                    errors(story)));
+                    RemovalCounts.bySite(own).size(),
+                    counts.spam(),
+                    counts.spam() - counts.missed(),
+                    counts.story(),
+                    counts.lost()));
         });
         SpamScores others = SpamScores.of(
                 predictions.stream()
@@ -157,7 +158,7 @@ public final class ScrapedText {
         List<List<Object>> rows = new ArrayList<>();
         for (double threshold :
                 DoubleStream.of(0.5, 0.6, 0.7, usual, 0.9).sorted().toArray()) {
-            List<Prediction> predictions = BlindTest.removals(cleaner.dropThreshold(threshold), development);
+            List<Prediction> predictions = CleanedLine.removals(cleaner.dropThreshold(threshold), development);
             rows.add(List.of(
                     String.format(Locale.ROOT, threshold == usual ? "%.2f (default)" : "%.2f", threshold),
                     meanRecallOfSites(withLabel(predictions, NewsData.SPAM)),
@@ -174,24 +175,14 @@ public final class ScrapedText {
     }
 
     private static double meanRecallOfSites(List<Prediction> ofOneLabel) {
-        Collection<List<Prediction>> sites = groups(ofOneLabel, Example::site).values();
-        return sites.stream()
-                .mapToDouble(site -> 1 - errors(site) / (double) site.size())
+        return RemovalCounts.bySite(ofOneLabel).stream()
+                .mapToDouble(site -> 1 - (site.missed() + site.lost()) / (double) (site.spam() + site.story()))
                 .average()
                 .orElse(1);
     }
 
-    private static SortedMap<String, List<Prediction>> groups(List<Prediction> rows, Function<Example, String> key) {
-        return rows.stream()
-                .collect(Collectors.groupingBy(row -> key.apply(row.example()), TreeMap::new, Collectors.toList()));
-    }
-
     private static List<Prediction> withLabel(List<Prediction> rows, String label) {
         return rows.stream().filter(row -> row.example().label().equals(label)).toList();
-    }
-
-    private static long errors(List<Prediction> rows) {
-        return rows.stream().filter(Prediction::isWrong).count();
     }
 
     private static String describe(List<Example> rows) {

@@ -4,8 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
@@ -13,6 +11,7 @@ import org.parasift.train.eval.Baselines;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.news.NewsData;
+import org.parasift.train.news.internal.measures.RemovalCounts;
 
 /** Metrics for the spam label, with 95% intervals. */
 record SpamScores(Scores scores, List<Prediction> predictions) {
@@ -59,25 +58,8 @@ record SpamScores(Scores scores, List<Prediction> predictions) {
         return estimate(scores.label(NewsData.SPAM).f1(), "f1 spam");
     }
 
-    /** Averages F1 over the sites that have spam, so that a site with many spam lines does not dominate. */
     double meanF1OfSites() {
-        Map<String, List<Prediction>> sites = predictions.stream()
-                .collect(Collectors.groupingBy(row -> row.example().site(), TreeMap::new, Collectors.toList()));
-        return sites.values().stream()
-                .filter(site -> site.stream().anyMatch(SpamScores::isSpam))
-                .mapToDouble(SpamScores::f1Of)
-                .average()
-                .orElse(0);
-    }
-
-    private static double f1Of(List<Prediction> rows) {
-        long found = rows.stream().filter(row -> isSpam(row) && !row.isWrong()).count();
-        long errors = rows.stream().filter(Prediction::isWrong).count();
-        return 2.0 * found / (2 * found + errors);
-    }
-
-    private static boolean isSpam(Prediction row) {
-        return row.example().label().equals(NewsData.SPAM);
+        return RemovalCounts.meanF1(RemovalCounts.bySite(predictions));
     }
 
     Estimate accuracy() {

@@ -24,6 +24,8 @@ import org.parasift.train.news.NewsDataReader;
 import org.parasift.train.news.RecentArticles;
 import org.parasift.train.news.internal.builtin.LanguageText;
 import org.parasift.train.news.internal.builtin.OtherLanguageData;
+import org.parasift.train.news.internal.measures.CleanedLine;
+import org.parasift.train.news.internal.measures.RemovalCounts;
 
 /** Scores the built-in model on its own training data, or if {@code quick} on the first text of each set. */
 record TrainingTables(Path folder, LabelFiles labels, ParagraphClassifier classifier, boolean quick, long seed) {
@@ -107,7 +109,7 @@ record TrainingTables(Path folder, LabelFiles labels, ParagraphClassifier classi
     private void add(Map<String, List<List<Prediction>>> sets, String name, LanguageText text) {
         if (!(quick && sets.containsKey(name))) {
             sets.computeIfAbsent(name, key -> new ArrayList<>())
-                    .add(BlindTest.removals(ArticleCleaner.of(classifier), text.rows()));
+                    .add(CleanedLine.removals(ArticleCleaner.of(classifier), text.rows()));
         }
     }
 
@@ -116,12 +118,8 @@ record TrainingTables(Path folder, LabelFiles labels, ParagraphClassifier classi
         sets.forEach((name, texts) -> {
             List<Prediction> all = texts.stream().flatMap(List::stream).toList();
             SpamScores scores = SpamScores.of(all, seed);
-            double[] characters = new double[2];
-            all.stream()
-                    .filter(row -> !NewsData.isSpam(row.example()))
-                    .forEach(row -> characters[row.isWrong() ? 1 : 0] +=
-                            row.example().text().length());
-            double kept = characters[0] / Math.max(1, characters[0] + characters[1]);
+            RemovalCounts counts = RemovalCounts.of(all);
+            double kept = counts.story() == 0 ? 0 : counts.storyCharsKept();
             rows.add(List.of(name, texts.size(), scores.rows(), scores.spam(), scores.f1(), scores.kept(), kept));
         });
         return new Table(

@@ -16,11 +16,11 @@ import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.statistics.Bootstrap;
 import org.parasift.train.news.RecentArticles;
+import org.parasift.train.news.internal.measures.CleanedLine;
 import org.parasift.train.news.internal.measures.LabelledSite;
 import org.parasift.train.news.internal.measures.LabelledSite.Label;
 import org.parasift.train.news.internal.measures.RemovalCounts;
@@ -124,15 +124,10 @@ public final class TemplateBenchmark {
             RemovalCounts total = total(sites);
             Bootstrap intervals = new Bootstrap(sites.size(), ROUNDS, SEED, weights ->
                     new double[] {RemovalCounts.sum(sites, weights).f1()});
-            double meanOfSites = sites.stream()
-                    .filter(site -> site.spam() > 0)
-                    .mapToDouble(RemovalCounts::f1)
-                    .average()
-                    .orElse(0);
             rows.add(List.of(
                     method.equals(TEMPLATES) ? TableValue.strong(method) : method,
                     new Estimate(total.f1(), intervals.low(0), intervals.high(0)),
-                    meanOfSites,
+                    RemovalCounts.meanF1(sites),
                     total.f1OfChars(),
                     total.missed(),
                     total.lost(),
@@ -152,16 +147,7 @@ public final class TemplateBenchmark {
                 .sorted()
                 .toArray()) {
             ArticleCleaner cleaner = ArticleCleaner.of(classifier).dropThreshold(threshold);
-            RemovalCounts counts = new RemovalCounts();
-            for (List<Example> article : articles.values()) {
-                CleanedArticle cleaned = cleaner.clean(article.get(0).article());
-                article.stream()
-                        .filter(Example::counts)
-                        .forEach(row -> counts.add(
-                                row.label().equals("spam"),
-                                cleaned.isRemoved(row.paragraph()),
-                                row.text().length()));
-            }
+            RemovalCounts counts = RemovalCounts.of(CleanedLine.removals(cleaner, test));
             String name = String.format(Locale.ROOT, "%.2f", threshold);
             rows.add(List.of(
                     threshold == usual ? TableValue.strong(name + " (default)") : name,

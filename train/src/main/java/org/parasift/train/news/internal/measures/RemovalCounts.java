@@ -1,6 +1,12 @@
 package org.parasift.train.news.internal.measures;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /** Counts the labelled lines and characters that a method removes and keeps. The counts may be weighted. */
 public final class RemovalCounts {
@@ -12,6 +18,28 @@ public final class RemovalCounts {
     private double missedSpamChars;
     private double lostChars;
     private double keptChars;
+
+    /** Counts predictions, of which the label {@code spam} means that the line is removed. */
+    public static RemovalCounts of(List<Prediction> predictions) {
+        RemovalCounts counts = new RemovalCounts();
+        for (Prediction line : predictions) {
+            Example row = line.example();
+            counts.add(NewsExamples.isSpam(row), line.label().equals(NewsExamples.SPAM), row.text().length());
+        }
+        return counts;
+    }
+
+    /** Counts the predictions of each site, in the order of the sites' names. */
+    public static List<RemovalCounts> bySite(List<Prediction> predictions) {
+        Map<String, List<Prediction>> sites = predictions.stream()
+                .collect(Collectors.groupingBy(line -> line.example().site(), TreeMap::new, Collectors.toList()));
+        return sites.values().stream().map(RemovalCounts::of).toList();
+    }
+
+    /** Averages F1 over the sites that have spam, so that a site with many spam lines does not dominate. */
+    public static double meanF1(List<RemovalCounts> sites) {
+        return sites.stream().filter(site -> site.spam() > 0).mapToDouble(RemovalCounts::f1).average().orElse(0);
+    }
 
     /** Sums counts, each multiplied by its weight. */
     public static RemovalCounts sum(List<RemovalCounts> parts, double[] weights) {
@@ -48,6 +76,10 @@ public final class RemovalCounts {
 
     public long spam() {
         return Math.round(removedSpam + missedSpam);
+    }
+
+    public long story() {
+        return Math.round(keptStory + lostStory);
     }
 
     public long missed() {

@@ -2,6 +2,7 @@
  * Measures what cleaning keeps and removes, for the benchmarks and {@code compare --development}. Not public API.
  *
  * <ul>
+ *   <li>Labelled lines: {@link CleanedLine} cleans them, and {@link RemovalCounts} scores the result.
  *   <li>Scraped text: {@link ScraperCorpus} reads it, {@link StoryCounter} aligns it with its page's ground truth, and
  *       {@link Retention} compares the counts before and after cleaning.
  *   <li>Site templates: {@link LabelledSite} reads the articles, and {@link SiteRemovals} returns the {@link

@@ -1,4 +1,4 @@
-package org.parasift.bench.quality;
+package org.parasift.train.news.internal.measures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 
-class SpamScoresTest {
+class RemovalCountsTest {
     @Test
     void everySiteWithSpamCountsOnceInTheMean() {
         List<Prediction> rows = List.of(
@@ -18,7 +18,7 @@ class SpamScoresTest {
                 row("5", "small", "spam", "on-topic"),
                 row("6", "small", "on-topic", "spam"),
                 row("7", "clean", "on-topic", "on-topic"));
-        assertThat(SpamScores.of(rows, 1).meanF1OfSites()).isEqualTo((1 + 0.5) / 2);
+        assertThat(RemovalCounts.meanF1(RemovalCounts.bySite(rows))).isEqualTo((1 + 0.5) / 2);
     }
 
     private static Prediction row(String id, String site, String actual, String predicted) {
