@@ -12,6 +12,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import org.parasift.bench.internal.paired.PairedResult;
 import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** Lays out a speed {@link Report} with one section for each benchmark. Paired comparisons come first and give the finding; without them, the first section does. */
 public final class SpeedPage {
@@ -178,7 +179,7 @@ public final class SpeedPage {
     }
 
     private static String percent(String fraction) {
-        return String.format(Locale.ROOT, "%.1f%%", 100 * Double.parseDouble(fraction));
+        return NumberFormats.percent(Double.parseDouble(fraction));
     }
 
     private static Optional<Measurement> fastestBaseline(List<Measurement> fastestFirst) {

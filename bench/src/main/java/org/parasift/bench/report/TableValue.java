@@ -3,6 +3,7 @@ package org.parasift.bench.report;
 import java.util.Locale;
 import java.util.Optional;
 import org.parasift.train.eval.Binomial;
+import org.parasift.train.report.internal.NumberFormats;
 
 /**
  * One cell of a {@link Table}.
@@ -39,7 +40,7 @@ public record TableValue(String text, Object json, boolean isNumber, boolean isS
             return new TableValue(digits(share), round(share), true, false);
         }
         return value instanceof Number count
-                ? new TableValue(String.format(Locale.ROOT, "%,d", count), count, true, false)
+                ? new TableValue(NumberFormats.count(count.longValue()), count, true, false)
                 : new TableValue((String) value, value, false, false);
     }
 

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.io.internal.write.Decimals;
+import org.parasift.train.report.internal.NumberFormats;
 
-/** Formats numbers independently of the locale. */
+/** Formats numbers for the terminal, independently of the locale. */
 public final class Figures {
     /** The number of names that fit in a line. */
     private static final int MOST_NAMES = 10;
@@ -19,7 +20,7 @@ public final class Figures {
 
     /** A score with three decimals. */
     public static String score(double value) {
-        return String.format(Locale.ROOT, "%.3f", value);
+        return NumberFormats.score(value);
     }
 
     /** A contribution with its sign. */
@@ -46,7 +47,7 @@ public final class Figures {
 
     /** A count with commas: {@code 1,234}. */
     public static String grouped(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
+        return NumberFormats.count(number);
     }
 
     /** Lists the articles excluded because the model was trained on them, truncating a long list. */

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.text.Article;
 import org.parasift.train.io.Site;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The articles nearest the topic threshold, each with its full text, so that the user can search and tick them. */
 final class ArticleList {
@@ -55,9 +56,9 @@ final class ArticleList {
                 .and("name", name)
                 .and("incomplete", cut > 0 || listed.size() < count())
                 .unlessZero("cut", cut, "longer article")
-                .and("maxArticles", Figures.count(maxArticles))
-                .and("maxChars", Figures.count(maxChars))
-                .and("maxText", Figures.count(MAX_TEXT));
+                .and("maxArticles", NumberFormats.count(maxArticles))
+                .and("maxChars", NumberFormats.count(maxChars))
+                .and("maxText", NumberFormats.count(MAX_TEXT));
     }
 
     private static View describe(ReportedArticle article, String url) {
@@ -77,7 +78,7 @@ final class ArticleList {
                 .and("text", shorten(text, MAX_TEXT))
                 .and("isCut", text.length() > MAX_TEXT)
                 .and("exact", Double.toString(probability))
-                .and("probability", Figures.score(Math.floor(1000 * probability) / 1000));
+                .and("probability", NumberFormats.score(Math.floor(1000 * probability) / 1000));
     }
 
     /** Returns the paragraphs that are not boilerplate, or all if there are none. */

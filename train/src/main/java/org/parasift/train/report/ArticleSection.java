@@ -17,6 +17,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.report.internal.Html;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The articles with the most errors and the most confident errors, with their explanations. */
 record ArticleSection(ReportData report) {
@@ -32,7 +33,7 @@ record ArticleSection(ReportData report) {
                 .toList();
         return View.of("items", items)
                 .and("shown", items.size())
-                .and("total", Figures.count(report.articles(), report.noun()))
+                .and("total", NumberFormats.count(report.articles(), report.noun()))
                 .and("decides", decides());
     }
 
@@ -57,7 +58,7 @@ record ArticleSection(ReportData report) {
         }
         return View.of("id", article.id())
                 .and("site", own.get(0).example().site())
-                .and("counts", Figures.count(own.size(), "row") + ", " + Figures.count(Findings.errors(own), "error"))
+                .and("counts", NumberFormats.count(own.size(), "row") + ", " + NumberFormats.count(Findings.errors(own), "error"))
                 .and("paragraphs", paragraphs);
     }
 
@@ -70,7 +71,7 @@ record ArticleSection(ReportData report) {
                 : report.findings().confidence(row);
         Decision decision = row.decision(report.labels(), policy);
         String style = decides ? decision.name().toLowerCase(Locale.ROOT) : "none";
-        String shown = Figures.probability(probability);
+        String shown = NumberFormats.probability(probability);
         String about = (decides ? decision + ", P(" + policy.dropLabel() + ") " : row.label() + " ")
                 + shown
                 + "; actual: " + actual(example) + ". ";
@@ -88,7 +89,7 @@ record ArticleSection(ReportData report) {
                 .and("any", !worst.isEmpty())
                 .and("few", worst.size() <= 5)
                 .and("shown", worst.size())
-                .and("total", Figures.count(Findings.errors(report.predictions()), "error"));
+                .and("total", NumberFormats.count(Findings.errors(report.predictions()), "error"));
     }
 
     private View error(Prediction row) {
@@ -98,7 +99,7 @@ record ArticleSection(ReportData report) {
                 .and("site", example.site())
                 .and("actual", actual(example))
                 .and("predicted", row.label())
-                .and("probability", Figures.probability(report.findings().confidence(row)))
+                .and("probability", NumberFormats.probability(report.findings().confidence(row)))
                 .and("text", Html.cut(example.text(), ERROR_CHARS))
                 .and("reasons", reasons(example));
     }

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.parasift.train.eval.Chances;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The curves, the results per kind and site, and the learning curve. */
 record ChartSections(ReportData report) {
@@ -19,12 +20,12 @@ record ChartSections(ReportData report) {
         Chances chances = Chances.of(report.labels(), report.predictions());
         Scores scores = report.evaluation().scores();
         String averagePrecision =
-                Figures.score(scores.averagePrecision()) + Charts.interval(scores, "averagePrecision");
+                NumberFormats.score(scores.averagePrecision()) + Charts.interval(scores, "averagePrecision");
         return View.of("precisionRecall", Charts.precisionRecall(chances, report))
                 .and("averagePrecision", averagePrecision)
                 .and("reliability", Charts.reliability(chances))
-                .and("brier", Figures.score(scores.brier()))
-                .and("ece", Figures.score(scores.ece()))
+                .and("brier", NumberFormats.score(scores.brier()))
+                .and("ece", NumberFormats.score(scores.ece()))
                 .and("histogram", Charts.histogram(chances));
     }
 
@@ -32,7 +33,7 @@ record ChartSections(ReportData report) {
         List<View> bars = new ArrayList<>();
         Map<String, Scores.PerKind> kinds = report.evaluation().scores().perKind();
         kinds.forEach((kind, of) -> bars.add(
-                View.bar(kind, of.recall(), Figures.percent(of.recall()) + " of " + Figures.count(of.support()))));
+                View.bar(kind, of.recall(), NumberFormats.percent(of.recall()) + " of " + NumberFormats.count(of.support()))));
         return bars.isEmpty() ? Optional.empty() : Optional.of(View.of("bars", bars));
     }
 
@@ -51,12 +52,12 @@ record ChartSections(ReportData report) {
         List<String> head = List.of("site", "rows", "accuracy", "spam found").subList(0, report.ofSpam() ? 4 : 3);
         return Optional.of(View.of("table", View.table(head, rows))
                 .and("shown", rows.size())
-                .and("total", Figures.count(sites.size(), "site")));
+                .and("total", NumberFormats.count(sites.size(), "site")));
     }
 
     private List<String> site(String name, List<Prediction> rows) {
-        String count = Figures.count(rows.size());
-        String right = Figures.percent(1 - (double) Findings.errors(rows) / rows.size());
+        String count = NumberFormats.count(rows.size());
+        String right = NumberFormats.percent(1 - (double) Findings.errors(rows) / rows.size());
         if (!report.ofSpam()) {
             return List.of(name, count, right);
         }
@@ -72,9 +73,9 @@ record ChartSections(ReportData report) {
                 .and(
                         "storyKept",
                         String.join(
-                                ", ", storyKept.stream().map(Figures::percent).toList()))
+                                ", ", storyKept.stream().map(NumberFormats::percent).toList()))
                 .and("measure", curve.measure())
-                .and("folds", Figures.count(curve.folds(), "fold"))
+                .and("folds", NumberFormats.count(curve.folds(), "fold"))
                 .and("conclusion", curve.conclusion());
     }
 }

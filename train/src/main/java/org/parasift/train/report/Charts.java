@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Chances;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.report.internal.NumberFormats;
 import org.parasift.train.report.internal.Plot;
 
 /** Draws the charts of the training report. */
@@ -82,13 +83,13 @@ final class Charts {
                 double at = Math.sqrt((double) tick);
                 if (at - apart > top / 12 && top - at > top / 12) {
                     ticks.add(at);
-                    labels.add(Figures.count(tick));
+                    labels.add(NumberFormats.count(tick));
                     apart = at;
                 }
             }
         }
         ticks.add(top);
-        labels.add(Figures.count(highest));
+        labels.add(NumberFormats.count(highest));
         Plot plot = new Plot(
                 "Histogram of probabilities",
                 Plot.Axis.share(chances.ofSpam() ? "P(spam)" : "probability of the predicted label"),
@@ -132,7 +133,7 @@ final class Charts {
         List<Double> places =
                 IntStream.range(0, points.size()).asDoubleStream().boxed().toList();
         List<String> sizes =
-                points.stream().map(point -> Figures.count(point.articles())).toList();
+                points.stream().map(point -> NumberFormats.count(point.articles())).toList();
         Plot plot = new Plot(
                 "Learning curve",
                 new Plot.Axis("training articles", -0.3, points.size() - 0.7, places, sizes),
@@ -152,6 +153,6 @@ final class Charts {
         Scores.Interval interval = scores.intervals().get(name);
         return interval == null || !interval.isKnown()
                 ? ""
-                : " (95% interval " + Figures.score(interval.low()) + "–" + Figures.score(interval.high()) + ")";
+                : " (95% interval " + NumberFormats.score(interval.low()) + "–" + NumberFormats.score(interval.high()) + ")";
     }
 }

@@ -19,6 +19,7 @@ import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Template;
 import org.parasift.train.report.internal.CleaningSummary;
 import org.parasift.train.report.internal.Html;
+import org.parasift.train.report.internal.NumberFormats;
 
 /**
  * Builds an HTML page that shows which articles a cleaning run dropped as off-topic and, separately, which boilerplate it
@@ -75,7 +76,7 @@ public final class CleaningReport {
         }
 
         List<String> row(String name) {
-            return List.of(name, Figures.count(articles), Figures.count(spans()), fraction(), Figures.count(offTopic));
+            return List.of(name, NumberFormats.count(articles), NumberFormats.count(spans()), fraction(), NumberFormats.count(offTopic));
         }
     }
 
@@ -130,7 +131,7 @@ public final class CleaningReport {
             ranking.add((double) own.lostChars, () -> Excerpt.of(article)
                     .and("id", Html.cut(reported.id(), CHARS))
                     .and("site", Html.cut(name, CHARS))
-                    .and("lost", Figures.count(own.lostChars, "character"))
+                    .and("lost", NumberFormats.count(own.lostChars, "character"))
                     .and("fraction", own.fraction()));
         }
     }
@@ -172,21 +173,21 @@ public final class CleaningReport {
 
     private View view() {
         List<List<String>> outcomeRows = new ArrayList<>();
-        outcomes.forEach((outcome, count) -> outcomeRows.add(List.of(describe(outcome), Figures.count(count))));
+        outcomes.forEach((outcome, count) -> outcomeRows.add(List.of(describe(outcome), NumberFormats.count(count))));
         if (totals.offTopic > 0) {
-            outcomeRows.add(List.of("dropped as off-topic", Figures.count(totals.offTopic)));
+            outcomeRows.add(List.of("dropped as off-topic", NumberFormats.count(totals.offTopic)));
         }
         List<View> frequent = top(lines, count -> count).stream()
-                .map(line -> View.of("text", line.getKey()).and("count", Figures.count(line.getValue())))
+                .map(line -> View.of("text", line.getKey()).and("count", NumberFormats.count(line.getValue())))
                 .toList();
         View most = shortened.view("Articles with the most boilerplate").and("anchor", "shortened");
         View longest =
                 emptied.view("Longest articles removed entirely as boilerplate").and("anchor", "emptied");
         return View.of("summary", summaryView())
-                .and("total", Figures.count(totals.articles, "article"))
+                .and("total", NumberFormats.count(totals.articles, "article"))
                 .unlessZero("offTopic", totals.offTopic)
-                .and("removed", Figures.count(totals.removed))
-                .and("paragraphs", Figures.count(totals.paragraphs, "paragraph"))
+                .and("removed", NumberFormats.count(totals.removed))
+                .and("paragraphs", NumberFormats.count(totals.paragraphs, "paragraph"))
                 .unlessZero("segments", totals.segments, "segment")
                 .and("fraction", totals.fraction())
                 .unlessZero("failed", failed, "record")
@@ -228,7 +229,7 @@ public final class CleaningReport {
         return shown.entrySet().stream()
                 .filter(row -> row.getValue() > 0)
                 .map(row ->
-                        View.bar(row.getKey(), (double) row.getValue() / totals.spans(), Figures.count(row.getValue())))
+                        View.bar(row.getKey(), (double) row.getValue() / totals.spans(), NumberFormats.count(row.getValue())))
                 .toList();
     }
 

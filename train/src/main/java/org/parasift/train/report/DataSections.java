@@ -12,6 +12,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The data, its split, the decisions and the score tables. */
 record DataSections(ReportData report) {
@@ -31,21 +32,21 @@ record DataSections(ReportData report) {
         List<View> shares = new ArrayList<>();
         counts.forEach((label, count) -> {
             double share = (double) count / all;
-            shares.add(View.bar(label, share, Figures.count(count) + " (" + Figures.percent(share) + ")"));
+            shares.add(View.bar(label, share, NumberFormats.count(count) + " (" + NumberFormats.percent(share) + ")"));
         });
         return View.of("bars", shares)
                 .unlessZero(
                         "unsure", corpus.examples().size() - corpus.counted().size())
                 .unlessZero("unsureArticles", corpus.plain() ? 0 : unsureArticles, "further article")
                 .and("split", report.split().map(DataSections::split))
-                .and("leaked", String.join(", ", Figures.first(SHOWN, leaked)))
+                .and("leaked", String.join(", ", NumberFormats.first(SHOWN, leaked)))
                 .and("decisions", report.ofSpam() ? decisions() : false);
     }
 
     private static View split(Split split) {
         return View.of("unit", split.name())
-                .and("folds", Figures.count(split.folds(), "fold"))
-                .and("groups", Figures.count(split.groups(), "group"));
+                .and("folds", NumberFormats.count(split.folds(), "fold"))
+                .and("groups", NumberFormats.count(split.groups(), "group"));
     }
 
     private View decisions() {
@@ -57,7 +58,7 @@ record DataSections(ReportData report) {
             long all = counts.rows(decision);
             long spam = counts.spam(decision);
             if (decision != Decision.REVIEW || policy.review() < policy.drop() || all > 0) {
-                rows.add(List.of(decision.name(), Figures.count(all), Figures.count(spam), Figures.count(all - spam)));
+                rows.add(List.of(decision.name(), NumberFormats.count(all), NumberFormats.count(spam), NumberFormats.count(all - spam)));
             }
         }
         return View.table(List.of("decision", "rows", "actual spam", "actual other"), rows);
@@ -72,8 +73,8 @@ record DataSections(ReportData report) {
             for (String predicted : report.labels()) {
                 long count = scores.count(actual, predicted);
                 cells.add(View.of("style", actual.equals(predicted) ? "hit" : count > 0 ? "miss" : "zero")
-                        .and("count", Figures.count(count))
-                        .and("percent", report.labels().size() <= 4 ? Figures.percent(count / all) : ""));
+                        .and("count", NumberFormats.count(count))
+                        .and("percent", report.labels().size() <= 4 ? NumberFormats.percent(count / all) : ""));
             }
             matrix.add(View.of("name", actual).and("cells", cells));
         }
@@ -81,10 +82,10 @@ record DataSections(ReportData report) {
         scores.perLabel()
                 .forEach((label, of) -> rows.add(List.of(
                         label,
-                        Figures.score(of.precision()),
-                        Figures.score(of.recall()),
-                        Figures.score(of.f1()),
-                        Figures.count(of.support()))));
+                        NumberFormats.score(of.precision()),
+                        NumberFormats.score(of.recall()),
+                        NumberFormats.score(of.f1()),
+                        NumberFormats.count(of.support()))));
         View perLabel = View.table(List.of("label", "precision", "recall", "F1", "rows"), rows);
         List<List<String>> rules = new ArrayList<>();
         rules.add(rule("this model", scores));
@@ -93,8 +94,8 @@ record DataSections(ReportData report) {
                 List.of("classifier", "accuracy", "macro F1", report.ofSpam() ? "spam F1" : "lowest F1"), rules);
         return View.of("matrix", matrix)
                 .and("tables", List.of(perLabel, baselines))
-                .and("accuracy", Figures.score(scores.accuracy()) + Charts.interval(scores, "accuracy"))
-                .and("macroF1", Figures.score(scores.macroF1()) + Charts.interval(scores, "macroF1"));
+                .and("accuracy", NumberFormats.score(scores.accuracy()) + Charts.interval(scores, "accuracy"))
+                .and("macroF1", NumberFormats.score(scores.macroF1()) + Charts.interval(scores, "macroF1"));
     }
 
     private List<String> rule(String name, Scores scores) {
@@ -104,6 +105,6 @@ record DataSections(ReportData report) {
                         .mapToDouble(Scores.PerLabel::f1)
                         .min()
                         .orElse(0);
-        return List.of(name, Figures.score(scores.accuracy()), Figures.score(scores.macroF1()), Figures.score(last));
+        return List.of(name, NumberFormats.score(scores.accuracy()), NumberFormats.score(scores.macroF1()), NumberFormats.score(last));
     }
 }

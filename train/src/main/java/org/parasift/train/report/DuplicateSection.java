@@ -8,6 +8,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.report.internal.Html;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** Near-duplicate articles and identical rows, which may leak between folds or have conflicting labels. */
 record DuplicateSection(ReportData report) {
@@ -29,18 +30,18 @@ record DuplicateSection(ReportData report) {
         List<String> names = clusters.stream().map(DuplicateSection::names).toList();
         List<String> conflicts =
                 found.stream().map(DuplicateSection::contradiction).toList();
-        String clustered = Figures.count(inside, report.noun()) + " in " + Figures.count(clusters.size(), "cluster");
+        String clustered = NumberFormats.count(inside, report.noun()) + " in " + NumberFormats.count(clusters.size(), "cluster");
         long copies = report.split().map(DuplicateSection::copies).orElse(0L);
         return View.of("clustered", inside == 0 ? "" : clustered)
-                .and("clusters", Figures.first(CLUSTERS, names))
-                .and("copies", Figures.count(copies) + " of " + Figures.count(counted.size()))
+                .and("clusters", NumberFormats.first(CLUSTERS, names))
+                .and("copies", NumberFormats.count(copies) + " of " + NumberFormats.count(counted.size()))
                 .unlessZero("conflictCount", found.size())
-                .and("conflicts", Figures.first(CONTRADICTIONS, conflicts));
+                .and("conflicts", NumberFormats.first(CONTRADICTIONS, conflicts));
     }
 
     private static String contradiction(List<Example> rows) {
         return "“" + Html.cut(rows.get(0).text(), CHARS) + "” — " + String.join(" and ", labels(rows)) + ", "
-                + Figures.count(rows.size(), "row");
+                + NumberFormats.count(rows.size(), "row");
     }
 
     private static List<String> labels(List<Example> rows) {
@@ -60,6 +61,6 @@ record DuplicateSection(ReportData report) {
 
     private static String names(List<Article> cluster) {
         return String.join(
-                ", ", Figures.first(NAMES, cluster.stream().map(Article::id).toList()));
+                ", ", NumberFormats.first(NAMES, cluster.stream().map(Article::id).toList()));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The highest weights of a linear model, or the most important features of trees. */
 record FeatureSection(ReportData report) {
@@ -35,7 +36,7 @@ record FeatureSection(ReportData report) {
             for (int row : rows) {
                 double weight = model.weight(row, label);
                 double fraction = weight / model.weight(rows.get(0), label);
-                bars.add(View.bar(Wording.ofFeature(name(row)), fraction, Figures.signed(weight)));
+                bars.add(View.bar(Wording.ofFeature(name(row)), fraction, NumberFormats.signed(weight)));
             }
             labels.add(View.of("label", given).and("bars", bars));
         }
@@ -52,9 +53,9 @@ record FeatureSection(ReportData report) {
         List<String> labels = report.labels();
         for (Findings.Influence column : strongest) {
             String side =
-                    labels.size() == 2 ? ", for " + labels.get(1) + " in " + Figures.percent(column.positive()) : "";
+                    labels.size() == 2 ? ", for " + labels.get(1) + " in " + NumberFormats.percent(column.positive()) : "";
             double fraction = column.size() / strongest.get(0).size();
-            bars.add(View.bar(Wording.ofFeature(column.column()), fraction, Figures.score(column.size()) + side));
+            bars.add(View.bar(Wording.ofFeature(column.column()), fraction, NumberFormats.score(column.size()) + side));
         }
         return View.of("bars", bars).and("sample", report.rows(report.findings().sampled()));
     }

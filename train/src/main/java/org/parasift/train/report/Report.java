@@ -15,6 +15,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.internal.Html;
+import org.parasift.train.report.internal.NumberFormats;
 
 /**
  * An HTML report on a model and its scores. The page is self-contained, has no scripts and is deterministic.
@@ -87,7 +88,7 @@ public record Report(
         DataSections data = new DataSections(this);
         ChartSections charts = new ChartSections(this);
         DecisionPolicy policy = model.policy();
-        String articles = corpus.plain() ? "" : " of " + Figures.count(articles(), "article");
+        String articles = corpus.plain() ? "" : " of " + NumberFormats.count(articles(), "article");
         View view = View.of("noun", noun())
                 .and("plain", corpus.plain())
                 .and("spam", ofSpam())

@@ -8,6 +8,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The data that the sections of the page show; {@link Report} describes each part. */
 interface ReportData {
@@ -49,6 +50,6 @@ interface ReportData {
 
     /** Formats a number of rows: {@code 5 paragraphs}. */
     default String rows(long count) {
-        return Figures.count(count, corpus().plain() ? "text" : "paragraph");
+        return NumberFormats.count(count, corpus().plain() ? "text" : "paragraph");
     }
 }

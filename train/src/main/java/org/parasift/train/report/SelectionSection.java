@@ -9,6 +9,7 @@ import org.parasift.train.ModelSelection;
 import org.parasift.train.ModelSelection.Candidate;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The candidate models that training compared, and why one was chosen. */
 record SelectionSection(ModelSelection selection, Model model) {
@@ -36,8 +37,8 @@ record SelectionSection(ModelSelection selection, Model model) {
             Optional<Decisions> own = scores.apply(candidate);
             rows.add(List.of(
                     candidate.name() + (candidate.chosen() ? " (chosen)" : ""),
-                    own.map(of -> Figures.score(of.f1())).orElse("–"),
-                    own.map(of -> Figures.percent(of.kept())).orElse("–")));
+                    own.map(of -> NumberFormats.score(of.f1())).orElse("–"),
+                    own.map(of -> NumberFormats.percent(of.kept())).orElse("–")));
         }
         return Optional.of(View.table(List.of(heading, "spam F1", "on-topic recall"), rows));
     }

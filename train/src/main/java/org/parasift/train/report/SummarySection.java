@@ -15,6 +15,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The main scores, the comparison with baselines and the caveats. */
 record SummarySection(ReportData report) {
@@ -26,8 +27,8 @@ record SummarySection(ReportData report) {
         Optional<String> trainedOn = trainedOn();
         View view = baseline(trainedOn.isPresent());
         if (report.ofSpam()) {
-            view.and("recall", Figures.percent(scores.label(ReportData.SPAM).recall()))
-                    .and("lost", Figures.percent(1 - scores.kept()));
+            view.and("recall", NumberFormats.percent(scores.label(ReportData.SPAM).recall()))
+                    .and("lost", NumberFormats.percent(1 - scores.kept()));
         }
         return view.and("tiles", tiles(scores))
                 .and("chart", chart().html())
@@ -39,15 +40,15 @@ record SummarySection(ReportData report) {
     private List<View> tiles(Scores scores) {
         if (!report.ofSpam()) {
             return List.of(
-                    tile("Accuracy", Figures.score(scores.accuracy())),
-                    tile("Macro F1", Figures.score(scores.macroF1())));
+                    tile("Accuracy", NumberFormats.score(scores.accuracy())),
+                    tile("Macro F1", NumberFormats.score(scores.macroF1())));
         }
         Scores.PerLabel spam = scores.label(ReportData.SPAM);
         return List.of(
-                tile("Spam F1", Figures.score(spam.f1())),
-                tile("Spam precision", Figures.percent(spam.precision())),
-                tile("Spam recall", Figures.percent(spam.recall())),
-                tile("Other text kept", Figures.percent(scores.kept())));
+                tile("Spam F1", NumberFormats.score(spam.f1())),
+                tile("Spam precision", NumberFormats.percent(spam.precision())),
+                tile("Spam recall", NumberFormats.percent(spam.recall())),
+                tile("Other text kept", NumberFormats.percent(scores.kept())));
     }
 
     private double metric(Scores scores) {
@@ -72,7 +73,7 @@ record SummarySection(ReportData report) {
                 scores.intervals().getOrDefault(report.ofSpam() ? "f1 spam" : "accuracy", Scores.Interval.UNKNOWN);
         double low = interval.isKnown() ? interval.low() : value;
         double high = interval.isKnown() ? interval.high() : value;
-        return new BarChart.Bar("", name, value, low, high, Figures.score(value), highlighted);
+        return new BarChart.Bar("", name, value, low, high, NumberFormats.score(value), highlighted);
     }
 
     /** Names the scored data that the model was trained on, if any. */
@@ -90,9 +91,9 @@ record SummarySection(ReportData report) {
                 .max(Comparator.comparingDouble(entry -> metric(entry.getValue())))
                 .orElseThrow();
         double other = metric(best.getValue());
-        View view = View.of("score", Figures.score(own))
+        View view = View.of("score", NumberFormats.score(own))
                 .and("baseline", best.getKey())
-                .and("baselineScore", Figures.score(other));
+                .and("baselineScore", NumberFormats.score(other));
         if (onTrainingData) {
             return view.and("comparison", "was not trained on this data");
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.Template;
 import org.parasift.train.report.internal.Html;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** Lists the site templates that removed the most lines. It holds one count per template of the model at most. */
 final class TemplateSection {
@@ -37,14 +38,14 @@ final class TemplateSection {
                 .map(entry -> row(entry.getKey(), entry.getValue()))
                 .toList();
         long lines = removed.values().stream().mapToLong(Long::longValue).sum();
-        return Optional.of(View.of("used", Figures.count(removed.size(), "template"))
-                .and("removedLines", Figures.count(lines, "line"))
+        return Optional.of(View.of("used", NumberFormats.count(removed.size(), "template"))
+                .and("removedLines", NumberFormats.count(lines, "line"))
                 .and("rows", rows)
                 .unlessZero("omitted", removed.size() - rows.size(), "other template"));
     }
 
     private static View row(Template template, long lines) {
-        String articles = Figures.count(template.articles()) + " of " + Figures.count(template.siteArticles());
+        String articles = NumberFormats.count(template.articles()) + " of " + NumberFormats.count(template.siteArticles());
         String variation =
                 switch (template.match()) {
                     case WORDS -> "";
@@ -55,6 +56,6 @@ final class TemplateSection {
                 .and("line", Html.cut(template.line(), CHARS))
                 .and("variation", variation)
                 .and("articles", template.articles() == 0 ? "not counted" : articles)
-                .and("count", Figures.count(lines));
+                .and("count", NumberFormats.count(lines));
     }
 }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The part of the cleaning report for checking the topic filter: a histogram, other thresholds and the closest calls. */
 final class TopicSection {
@@ -62,15 +63,15 @@ final class TopicSection {
         View droppedList = dropped.view("dropped", "Dropped articles");
         View reviewList = review.view("review", "Articles under review");
         return View.of("topicName", model.name())
-                .and("dropped", Figures.count(dropped.count()))
-                .and("review", Figures.count(review.count()))
-                .and("onTopic", Figures.count(onTopic))
+                .and("dropped", NumberFormats.count(dropped.count()))
+                .and("review", NumberFormats.count(review.count()))
+                .and("onTopic", NumberFormats.count(onTopic))
                 .unlessZero("exempt", Arrays.stream(exempt).sum())
                 .unlessZero("notChecked", notChecked)
                 .and("threshold", plain(model.threshold()))
-                .and("thresholdX", Figures.percent(model.threshold()))
+                .and("thresholdX", NumberFormats.percent(model.threshold()))
                 .and("reviewBelow", model.review() > model.threshold() ? plain(model.review()) : "")
-                .and("reviewX", Figures.percent(model.review()))
+                .and("reviewX", NumberFormats.percent(model.review()))
                 .and("histogram", histogram(model))
                 .and("thresholds", thresholds(model.threshold(), command.customThreshold()))
                 .and("lists", List.of(droppedList, reviewList))
@@ -92,17 +93,17 @@ final class TopicSection {
         for (int bar = 0; bar < counts.length; bar++) {
             double from = (double) bar / counts.length;
             double to = (bar + 1.0) / counts.length;
-            String tip = plain(from) + " to " + plain(to) + ": " + Figures.count(counts[bar], "article");
+            String tip = plain(from) + " to " + plain(to) + ": " + NumberFormats.count(counts[bar], "article");
             double height = Math.sqrt((double) counts[bar] / max);
             // A bar that contains a threshold changes colour there.
             for (int zone = 0; zone < ZONES.size(); zone++) {
                 double left = Math.max(from, limits[zone]);
                 double right = Math.min(to - GAP, limits[zone + 1]);
                 if (left < right && height > 0) {
-                    bars.add(View.of("x", Figures.percent(left))
-                            .and("width", Figures.percent(right - left))
-                            .and("y", Figures.percent(1 - height))
-                            .and("height", Figures.percent(height))
+                    bars.add(View.of("x", NumberFormats.percent(left))
+                            .and("width", NumberFormats.percent(right - left))
+                            .and("y", NumberFormats.percent(1 - height))
+                            .and("height", NumberFormats.percent(height))
                             .and("zone", ZONES.get(zone))
                             .and("tip", tip));
                 }
@@ -110,8 +111,8 @@ final class TopicSection {
         }
         List<View> ticks = new ArrayList<>();
         for (long count = max; count > 0 && ticks.size() < 3; count /= 4) {
-            ticks.add(View.of("y", Figures.percent(1 - Math.sqrt((double) count / max)))
-                    .and("count", Figures.count(count)));
+            ticks.add(View.of("y", NumberFormats.percent(1 - Math.sqrt((double) count / max)))
+                    .and("count", NumberFormats.count(count)));
         }
         return View.of("bars", bars).and("ticks", ticks);
     }
@@ -130,8 +131,8 @@ final class TopicSection {
         kept.forEach((threshold, count) -> rows.add(View.of("value", plain(threshold))
                 .and("current", threshold == current)
                 .and("default", threshold == current && !custom)
-                .and("kept", Figures.count(count))
-                .and("change", Figures.change(count - all + dropped.count()))));
+                .and("kept", NumberFormats.count(count))
+                .and("change", NumberFormats.change(count - all + dropped.count()))));
         return rows;
     }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.parasift.train.report.internal.NumberFormats;
 
 /** The values for a template section. False, empty strings, empty lists and empty optionals hide a section. */
 final class View extends AbstractMap<String, Object> {
@@ -25,11 +26,11 @@ final class View extends AbstractMap<String, Object> {
 
     /** Adds a count that hides its section if it is zero. */
     View unlessZero(String name, long count) {
-        return and(name, count == 0 ? "" : Figures.count(count));
+        return and(name, count == 0 ? "" : NumberFormats.count(count));
     }
 
     View unlessZero(String name, long count, String noun) {
-        return and(name, count == 0 ? "" : Figures.count(count, noun));
+        return and(name, count == 0 ? "" : NumberFormats.count(count, noun));
     }
 
     /** Creates the values for {@code table.mustache}. The first cell of a row is its heading. */

@@ -1,20 +1,20 @@
-package org.parasift.train.report;
+package org.parasift.train.report.internal;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Formats numbers independently of the locale. */
-final class Figures {
-    private Figures() {}
+public final class NumberFormats {
+    private NumberFormats() {}
 
     /** Formats a score with three decimals. */
-    static String score(double value) {
+    public static String score(double value) {
         return String.format(Locale.ROOT, "%.3f", value);
     }
 
     /** Formats a probability without rounding it to 0 or 1: {@code 0.97}, {@code >0.999}. */
-    static String probability(double value) {
+    public static String probability(double value) {
         if (value < 0.001) {
             return "<0.001";
         }
@@ -25,27 +25,27 @@ final class Figures {
     }
 
     /** Formats the change of a count with its sign. */
-    static String change(long change) {
+    public static String change(long change) {
         return (change < 0 ? "−" : "+") + count(Math.abs(change));
     }
 
     /** Formats a fraction as a percentage with one decimal. */
-    static String percent(double share) {
+    public static String percent(double share) {
         return String.format(Locale.ROOT, "%.1f%%", 100 * share);
     }
 
     /** Formats a count with thousands separators. */
-    static String count(long count) {
+    public static String count(long count) {
         return String.format(Locale.ROOT, "%,d", count);
     }
 
     /** Formats a count and its noun: {@code 1 article}, {@code 5 articles}. */
-    static String count(long count, String noun) {
+    public static String count(long count, String noun) {
         return count(count) + " " + noun + (count == 1 ? "" : "s");
     }
 
     /** Truncates a list, ending it with the number of items omitted. */
-    static List<String> first(int limit, List<String> items) {
+    public static List<String> first(int limit, List<String> items) {
         return items.size() <= limit
                 ? items
                 : Stream.concat(items.stream().limit(limit), Stream.of("and " + count(items.size() - limit) + " more"))
@@ -53,7 +53,7 @@ final class Figures {
     }
 
     /** Formats a signed number. The minus sign is U+2212, which is as wide as the plus. */
-    static String signed(double value) {
+    public static String signed(double value) {
         return String.format(Locale.ROOT, "%+.2f", value).replace('-', '−');
     }
 }
