@@ -95,7 +95,7 @@ final class AuxiliaryScores {
     }
 
     private static List<Example> sample(List<Example> from, Predicate<Example> wanted, int step) {
-        return NewsData.everyNth(from.stream().filter(wanted).toList(), 0, step);
+        return NewsExamples.everyNth(from.stream().filter(wanted).toList(), 0, step);
     }
 
     /** Fills in templates from a list of {@link Phrases}, as many as a setting says. */

@@ -148,7 +148,7 @@ public final class ContextTraining {
     /** Adds synthetic articles and pages, made of the articles and pages of the fold. */
     private void addSynthetic(ContextTable table, int fold) {
         NewsData all = folds.data();
-        List<String> titles = NewsData.everyNth(all.headlines(), 2, NewsData.HEADLINE_SHARE);
+        List<String> titles = NewsExamples.everyNth(all.headlines(), 2, NewsData.HEADLINE_SHARE);
         NewsData held = all.with(folds.labelled(fold), folds.pages(fold), folds.raw(fold), titles);
         SplicingPool pool = SplicingPool.of(held, settings);
         long own = seed + fold;

@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
@@ -65,13 +64,6 @@ public record NewsData(
 
     public static boolean isSpam(Example row) {
         return NewsExamples.isSpam(row);
-    }
-
-    /** Returns the items at {@code first}, {@code first + step} and so on. */
-    static <T> List<T> everyNth(List<T> items, int first, int step) {
-        return IntStream.iterate(first, i -> i < items.size(), i -> i + step)
-                .mapToObj(items::get)
-                .toList();
     }
 
     /** Returns every article's cluster number, independent of input order. */

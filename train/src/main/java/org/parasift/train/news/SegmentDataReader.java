@@ -65,7 +65,7 @@ final class SegmentDataReader {
         List<Example> pages = data.pages().stream()
                 .filter(row -> !NewsExamples.isWebPage(row) && !WrittenTexts.isWritten(row))
                 .toList();
-        List<RawArticle> raw = NewsData.everyNth(data.raw(), 0, settings.integer("segments.unlabelled-interval"));
+        List<RawArticle> raw = NewsExamples.everyNth(data.raw(), 0, settings.integer("segments.unlabelled-interval"));
         Set<String> labelled = new HashSet<>(Example.byArticle(data.labelled()).keySet());
         List<LabelledLines> unlabelled = Stream.concat(raw.stream(), recent.allButTest(folder).stream())
                 .filter(one -> !labelled.contains(one.article().id()))

@@ -12,6 +12,7 @@ import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Prose;
 
 /**
@@ -48,7 +49,7 @@ public record SplicingPool(
                 .map(RawArticle::title)
                 .filter(title -> Prose.words(title) >= MIN_TITLE_WORDS)
                 .forEach(titles::add);
-        titles.addAll(NewsData.everyNth(data.headlines(), 1, NewsData.HEADLINE_SHARE));
+        titles.addAll(NewsExamples.everyNth(data.headlines(), 1, NewsData.HEADLINE_SHARE));
         return new SplicingPool(
                 articles(Stream.concat(alike.stream(), labelled), data),
                 articles(alike.stream(), data),

@@ -12,6 +12,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /**
  * Trains the linear score for off-topic articles on labelled articles, pages and clickbait. The articles are all
@@ -69,7 +70,7 @@ final class SubjectScoreTraining {
                 add(page, NewsSettings.SUBJECT_SCORE, site, PAGE_WEIGHT);
             }
         });
-        List<String> clickbait = NewsData.everyNth(data.headlines(), 0, CLICKBAIT_SHARE).stream()
+        List<String> clickbait = NewsExamples.everyNth(data.headlines(), 0, CLICKBAIT_SHARE).stream()
                 .filter(data.clickbait()::contains)
                 .toList();
         for (int i = 0; i < clickbait.size(); i += HEADLINES_A_PAGE) {

@@ -17,6 +17,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Prose;
 
 /**
@@ -155,7 +156,7 @@ final class TextScoreTraining {
                 lines.add(Example.ofText(sentence, sentence, SENTENCE, article.site()));
             }
         }
-        for (String headline : NewsData.everyNth(headlines, 0, NewsData.HEADLINE_SHARE)) {
+        for (String headline : NewsExamples.everyNth(headlines, 0, NewsData.HEADLINE_SHARE)) {
             lines.add(Example.ofText(headline, headline, NewsSettings.HEADLINE_SCORE, ""));
         }
         return lines;

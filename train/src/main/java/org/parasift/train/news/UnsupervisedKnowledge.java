@@ -8,6 +8,8 @@ import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.knowledge.LexiconLearner;
+import org.parasift.train.news.internal.knowledge.LineMemoryLearner;
 
 /**
  * Word vectors and optionally recurring lines, learned from unlabelled articles. They fit those articles better than
@@ -56,9 +58,12 @@ public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
                     "too few unlabelled articles with shared vocabulary (only sentences of 8 or more words count)");
         }
         Knowledge words = Knowledge.NONE.with(lexicon);
-        return recipe.memory()
-                ? words.with(LineMemoryLearner.learn(
-                        raw, article -> data.clusterOf(article.article()), leastStories, tokenizer))
-                : words;
+        if (!recipe.memory()) {
+            return words;
+        }
+        List<LineMemoryLearner.Source> sources = raw.stream()
+                .map(one -> new LineMemoryLearner.Source(one.article(), one.site(), data.clusterOf(one.article())))
+                .toList();
+        return words.with(LineMemoryLearner.learn(sources, leastStories, tokenizer));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
@@ -75,6 +76,13 @@ public final class NewsExamples {
             throw new InputException(file.toString(), row.line(), "label " + row.label(), String.join(" or ", LABELS));
         }
         return new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line());
+    }
+
+    /** Returns the items at {@code first}, {@code first + step} and so on. */
+    public static <T> List<T> everyNth(List<T> items, int first, int step) {
+        return IntStream.iterate(first, i -> i < items.size(), i -> i + step)
+                .mapToObj(items::get)
+                .toList();
     }
 
     /** The registered domain of a host: {@code example.co.uk} of {@code news.example.co.uk}. */

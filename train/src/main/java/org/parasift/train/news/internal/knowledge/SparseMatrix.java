@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.knowledge;
 
 import java.util.Arrays;
 import java.util.Comparator;

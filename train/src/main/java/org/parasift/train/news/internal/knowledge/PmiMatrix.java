@@ -1,9 +1,10 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.knowledge;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /**
  * Computes the positive pointwise mutual information of words and their neighbours in prose (Church and Hanks 1990), with the
@@ -36,7 +37,7 @@ final class PmiMatrix {
                 .mapToLong(paragraph -> paragraph.length)
                 .sum();
         int step = (int) (length / MAX_WORDS) + 1;
-        text = NewsData.everyNth(articles, 0, step).stream()
+        text = NewsExamples.everyNth(articles, 0, step).stream()
                 .flatMap(Arrays::stream)
                 .flatMapToInt(paragraph -> IntStream.concat(IntStream.of(GAP), Arrays.stream(paragraph)))
                 .toArray();

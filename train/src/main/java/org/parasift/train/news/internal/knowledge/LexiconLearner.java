@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.knowledge;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,14 +22,14 @@ import org.parasift.train.news.internal.examples.Prose;
  * truncated SVD of a {@link PmiMatrix}, with each dimension weighted by the square root of its singular value (Levy,
  * Goldberg and Dagan 2015). They are scaled to the word's idf and refined by {@link ContrastiveTuning}.
  */
-final class LexiconLearner {
+public final class LexiconLearner {
     /** Shorter paragraphs say too little about their article. */
     private static final int PROSE_WORDS = 8;
 
     private LexiconLearner() {}
 
     /** Learns up to {@code words} frequent words. Small data gives fewer dimensions, and 0 dimensions gives no vectors. */
-    static Lexicon learn(
+    public static Lexicon learn(
             List<Article> articles,
             Tokenizer tokenizer,
             int words,

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.knowledge;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -6,24 +6,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import org.parasift.features.LineMemory;
 import org.parasift.features.Page;
+import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
 /** Learns a {@link LineMemory}: the lines that recur across articles, exactly or apart from names and numbers. */
-final class LineMemoryLearner {
+public final class LineMemoryLearner {
+    /** An article with its site and its cluster of near-duplicates. */
+    public record Source(Article article, String site, int cluster) {}
+
     private LineMemoryLearner() {}
 
     /** Stores the lines that appear in at least {@code least} stories. A cluster of near-duplicates is one story. */
-    static LineMemory learn(
-            List<RawArticle> articles, ToIntFunction<RawArticle> cluster, int least, Tokenizer tokenizer) {
+    public static LineMemory learn(List<Source> articles, int least, Tokenizer tokenizer) {
         Map<Long, Count> lines = new HashMap<>();
-        Set<Integer> told = new HashSet<>();
+        Set<Integer> clusters = new HashSet<>();
         Page page = new Page();
-        for (RawArticle article :
-                articles.stream().sorted(Comparator.comparing(RawArticle::site)).toList()) {
-            if (!told.add(cluster.applyAsInt(article))) {
+        for (Source article :
+                articles.stream().sorted(Comparator.comparing(Source::site)).toList()) {
+            if (!clusters.add(article.cluster())) {
                 continue;
             }
             page.open(article.article(), tokenizer);

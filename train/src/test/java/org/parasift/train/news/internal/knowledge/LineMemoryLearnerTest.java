@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.knowledge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,17 +10,18 @@ import org.parasift.features.LineMemory;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
+import org.parasift.train.news.internal.knowledge.LineMemoryLearner.Source;
 
 class LineMemoryLearnerTest {
     private static final Tokenizer TOKENIZER = Tokenizer.standard();
 
-    private static final List<RawArticle> ARTICLES = List.of(
-            raw("a", "b.org", "Read our 12 newsletters", "The envoy met Maria Lopez on Monday."),
-            raw("b", "a.org", "Read our 3 newsletters", "Read our 3 newsletters", "Only here."),
-            raw("c", "b.org", "Read our 5 newsletters", "The envoy met John Smith on Friday."));
+    private static final List<Source> ARTICLES = List.of(
+            source(0, "b.org", "Read our 12 newsletters", "The envoy met Maria Lopez on Monday."),
+            source(1, "a.org", "Read our 3 newsletters", "Read our 3 newsletters", "Only here."),
+            source(2, "b.org", "Read our 5 newsletters", "The envoy met John Smith on Friday."));
 
-    private static RawArticle raw(String id, String site, String... paragraphs) {
-        return new RawArticle(Article.of(id, List.of(paragraphs)), site, "", "");
+    private static Source source(int cluster, String site, String... paragraphs) {
+        return new Source(Article.of("article " + cluster, List.of(paragraphs)), site, cluster);
     }
 
     /** In how many articles of how many sites a text was seen, as a line and as a template. */
@@ -40,7 +41,7 @@ class LineMemoryLearnerTest {
     }
 
     private static LineMemory learn(int least) {
-        return LineMemoryLearner.learn(ARTICLES, ARTICLES::indexOf, least, TOKENIZER);
+        return LineMemoryLearner.learn(ARTICLES, least, TOKENIZER);
     }
 
     @Test
@@ -52,8 +53,8 @@ class LineMemoryLearnerTest {
 
     @Test
     void copiesOfAStoryCountOnce() {
-        LineMemory memory =
-                LineMemoryLearner.learn(ARTICLES, article -> article.equals(ARTICLES.get(1)) ? 1 : 0, 2, TOKENIZER);
+        Source copy = new Source(ARTICLES.get(2).article(), "b.org", 0);
+        LineMemory memory = LineMemoryLearner.learn(List.of(ARTICLES.get(0), ARTICLES.get(1), copy), 2, TOKENIZER);
         assertThat(seen(memory, "Read our 99 newsletters")).containsExactly(2, 2, 2, 2);
         assertThat(seen(memory, "The envoy met Ann Miller on Sunday.")).containsExactly(0, 0, 0, 0);
     }
