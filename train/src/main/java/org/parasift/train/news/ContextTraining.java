@@ -20,6 +20,7 @@ import org.parasift.train.news.internal.builtin.SyntheticLayouts;
 import org.parasift.train.news.internal.builtin.SyntheticPages;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.WrittenTexts;
+import org.parasift.train.news.internal.trees.SiteWeights;
 
 /**
  * Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site.

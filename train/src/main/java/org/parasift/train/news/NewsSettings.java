@@ -25,6 +25,7 @@ import org.parasift.features.Weighting;
 import org.parasift.token.Tailoring;
 import org.parasift.train.fit.TreeSpec;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.trees.AuxiliaryScores;
 
 /**
  * The hyperparameters of a tree model's first stage. The defaults come from the resource {@code trees.properties}.

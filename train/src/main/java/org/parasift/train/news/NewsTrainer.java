@@ -21,6 +21,8 @@ import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.NewsSettings.Foreign;
 import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.trees.AuxiliaryScores;
+import org.parasift.train.news.internal.trees.SiteWeights;
 
 /**
  * Trains the first stage of a news model: word vectors from unlabelled articles, linear text scores, and boosted trees
@@ -57,7 +59,7 @@ public final class NewsTrainer {
     static FirstStageRows rows(NewsData data, UnsupervisedKnowledge known, NewsSettings recipe, Settings settings) {
         NewsData plain = data.withoutMarkdown();
         List<TextScoreFitter.Score> auxiliary = recipe.auxiliaryScores()
-                ? AuxiliaryScores.fit(plain, recipe.textRecipe().compile(), settings)
+                ? AuxiliaryScores.fit(plain.sourceTexts(), recipe.textRecipe().compile(), settings)
                 : List.of();
         return rows(plain.withoutWebPages(), known, auxiliary, recipe, settings);
     }

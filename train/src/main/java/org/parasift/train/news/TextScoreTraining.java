@@ -19,6 +19,8 @@ import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.trees.AuxiliaryScores;
+import org.parasift.train.news.internal.trees.SiteWeights;
 
 /**
  * Trains the linear word scores that the trees use as columns: for boilerplate, for headlines, and optionally for the

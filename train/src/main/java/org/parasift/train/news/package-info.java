@@ -12,6 +12,9 @@
  * org.parasift.train.news.CrossValidation}.
  *
  * <p>{@code ParagraphStages} and the deprecated trainers built the tree model of releases up to 0.5.0.
+ *
+ * <p>The package-private classes both use and serve the public ones, so they would form a cycle in another package.
+ * Steps that need none of these types are in the {@code internal} packages.
  */
 @NullMarked
 package org.parasift.train.news;

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.trees;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,14 +17,15 @@ import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SourceTexts;
 import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /**
  * Trains the word-bigram scores that only the second-stage model reads. Each separates story text from one class of text: anything
  * outside the main text of a web page, reader comments, notices (appeals, biographies, about-us and legal text) and error pages.
  */
-final class AuxiliaryScores {
-    static final List<String> NAMES = List.of("page", "comment", "notice", "error-page");
+public final class AuxiliaryScores {
+    public static final List<String> NAMES = List.of("page", "comment", "notice", "error-page");
 
     private static final Set<String> NOTICES = Set.of(Kinds.NOTICE, "promo", "byline", "furniture");
     private static final int PROSE_WORDS = 8;
@@ -40,7 +41,7 @@ final class AuxiliaryScores {
     }
 
     /** Fits the scores, in the order of {@link #NAMES}, on data without Markdown syntax. */
-    static List<TextScoreFitter.Score> fit(NewsData data, FeatureExtractor words, Settings settings) {
+    public static List<TextScoreFitter.Score> fit(SourceTexts data, FeatureExtractor words, Settings settings) {
         int interval = settings.integer("text-scores.auxiliary.story-interval");
         float writtenWeight = settings.floatNumber("text-scores.auxiliary.written-weight");
         float commentWeight = settings.floatNumber("text-scores.comment.real-weight");
@@ -51,11 +52,11 @@ final class AuxiliaryScores {
         List<Example> all = data.rows().stream()
                 .filter(row -> row.sure() == Sure.YES && !WrittenTexts.isWritten(row) && seen.add(row.text()))
                 .toList();
-        List<Example> story = sample(all, row -> !NewsData.isSpam(row), interval);
-        List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Prose.words(row.text()) >= PROSE_WORDS, 1);
-        List<Example> pageSpam = sample(all, row -> NewsData.isSpam(row) && NewsExamples.isWebPage(row), 1);
+        List<Example> story = sample(all, row -> !NewsExamples.isSpam(row), interval);
+        List<Example> prose = sample(all, row -> NewsExamples.isSpam(row) && Prose.words(row.text()) >= PROSE_WORDS, 1);
+        List<Example> pageSpam = sample(all, row -> NewsExamples.isSpam(row) && NewsExamples.isWebPage(row), 1);
         if (pageSpam.isEmpty()) { // a fold or a caller's own data may have no web pages
-            pageSpam = sample(all, NewsData::isSpam, 1);
+            pageSpam = sample(all, NewsExamples::isSpam, 1);
         }
         AuxiliaryScores scores = new AuxiliaryScores(words, settings);
         List<Example> notices =
@@ -63,7 +64,7 @@ final class AuxiliaryScores {
         List<Example> lookalikes = scores.written(
                 data, WrittenTexts.LOOKALIKES, WrittenTexts.VOICES, WrittenTexts.ENDINGS, WrittenTexts.COLUMNS);
         return List.of(
-                scores.add(sample(all, row -> !NewsData.isSpam(row) && NewsExamples.isWebPage(row), 1), false, 1)
+                scores.add(sample(all, row -> !NewsExamples.isSpam(row) && NewsExamples.isWebPage(row), 1), false, 1)
                         .add(sample(story, row -> !NewsExamples.isWebPage(row), 2), false, 1)
                         .add(pageSpam, true, 1)
                         .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 1)
@@ -84,7 +85,7 @@ final class AuxiliaryScores {
                         .add(lookalikes, false, writtenWeight)
                         .fit(NAMES.get(2)),
                 scores.add(story, false, 1)
-                        .add(sample(all, NewsData::isSpam, interval), false, boilerplateWeight)
+                        .add(sample(all, NewsExamples::isSpam, interval), false, boilerplateWeight)
                         .add(scores.drawn("news-of-errors", "text-scores.error-page.news-count"), false, newsWeight)
                         .add(scores.drawn("error-titles", "text-scores.error-page.title-count"), true, 1)
                         .add(scores.drawn("error-lines", "text-scores.error-page.line-count"), true, 1)
@@ -107,7 +108,7 @@ final class AuxiliaryScores {
     }
 
     /** Returns written paragraphs and their sentences, because a classifier scores both. */
-    private List<Example> written(NewsData data, WrittenTexts... kinds) {
+    private List<Example> written(SourceTexts data, WrittenTexts... kinds) {
         SplittableRandom random = new SplittableRandom(settings.seed());
         return WrittenTexts.in(data.pages(), kinds).stream()
                 .map(text -> Phrases.fill(text, random))
@@ -127,7 +128,7 @@ final class AuxiliaryScores {
 
     /** Makes a line an article of its own, so that sampling it does not require tokenizing its whole page. */
     private Example alone(String text, boolean positive) {
-        return Example.ofText(Integer.toString(rows.size()), text, positive ? NewsData.SPAM : NewsData.ON_TOPIC, "");
+        return Example.ofText(Integer.toString(rows.size()), text, positive ? NewsExamples.SPAM : NewsExamples.ON_TOPIC, "");
     }
 
     /** Fits a score on the rows added since the last call. */
@@ -136,7 +137,7 @@ final class AuxiliaryScores {
         for (int r = 0; r < weight.length; r++) {
             weight[r] = weights.get(r);
         }
-        TextScoreFitter fitter = new TextScoreFitter(name, NewsData.LABELS, rows, weight, words);
+        TextScoreFitter fitter = new TextScoreFitter(name, NewsExamples.LABELS, rows, weight, words);
         rows.clear();
         weights.clear();
         return fitter.fit(IntStream.range(0, weight.length).toArray(), settings.seed());
