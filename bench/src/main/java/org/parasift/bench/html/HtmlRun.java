@@ -29,8 +29,8 @@ import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.markup.LabelledPage;
 import org.parasift.train.markup.MarkupTraining;
-import org.parasift.train.news.internal.development.PageFolds;
-import org.parasift.train.news.internal.development.PageScore;
+import org.parasift.train.news.internal.measures.PageFolds;
+import org.parasift.train.news.internal.measures.PageScore;
 
 /** Cross-validates the markup model by site and scores it next to the stored output of other extractors. */
 public final class HtmlRun {

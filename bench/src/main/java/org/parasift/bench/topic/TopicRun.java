@@ -26,7 +26,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.news.internal.development.TopicDraw;
+import org.parasift.train.news.internal.measures.TopicDraw;
 import org.parasift.train.topic.TopicArticle;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicLabel;

@@ -15,6 +15,7 @@ import org.parasift.train.io.Notices;
 import org.parasift.train.news.internal.development.ParagraphSet.Rows;
 import org.parasift.train.news.internal.development.StorySet.Layout;
 import org.parasift.train.news.internal.development.Workload.Input;
+import org.parasift.train.news.internal.measures.PageFolds;
 import org.parasift.train.topic.TopicData;
 
 /**

@@ -15,6 +15,8 @@ import org.parasift.train.corpus.Hashes;
 import org.parasift.train.io.Notices;
 import org.parasift.train.markup.LabelledPage;
 import org.parasift.train.news.internal.development.Metric.Kind;
+import org.parasift.train.news.internal.measures.PageFolds;
+import org.parasift.train.news.internal.measures.PageScore;
 
 /** Web pages with their article text, which measure extraction from HTML with the topic filter off. */
 record PageSet(String title, String file) implements DevelopmentSet {

@@ -7,6 +7,7 @@ import java.util.List;
 import org.parasift.train.io.Notices;
 import org.parasift.train.news.internal.development.CleanedTexts.Text;
 import org.parasift.train.news.internal.development.Metric.Kind;
+import org.parasift.train.news.internal.measures.PageFolds;
 import org.parasift.train.news.internal.measures.Retention;
 import org.parasift.train.news.internal.measures.ScraperCorpus;
 import org.parasift.train.news.internal.measures.ScraperCorpus.Page;

@@ -15,6 +15,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.io.Notices;
 import org.parasift.train.news.NewsData;
 import org.parasift.train.news.internal.development.Metric.Kind;
+import org.parasift.train.news.internal.measures.TopicDraw;
 import org.parasift.train.topic.TopicArticle;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicLabel;

@@ -3,8 +3,8 @@
  *
  * <p>Start with {@link DevelopmentComparison}, which lists the sets. Each {@link DevelopmentSet} returns {@link
  * SetResult}s with {@link Metric}s, whose differences {@link PairedStatistic} tests. {@link TrainingOverlap} finds the
- * data that a model has seen, and {@link SpeedComparison} times the models. The benchmarks share {@link PageFolds},
- * {@link PageScore} and the package {@code measures}.
+ * data that a model has seen, and {@link SpeedComparison} times the models. The benchmarks share the package
+ * {@code measures}.
  */
 @NullMarked
 package org.parasift.train.news.internal.development;

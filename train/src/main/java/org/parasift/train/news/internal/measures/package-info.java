@@ -7,6 +7,8 @@
  *       {@link Retention} compares the counts before and after cleaning.
  *   <li>Site templates: {@link LabelledSite} reads the articles, and {@link SiteRemovals} returns the {@link
  *       RemovalCounts} of templates and of their baseline.
+ *   <li>Web pages: {@link PageFolds} divides them, and {@link PageScore} scores the extracted text.
+ *   <li>Topics: {@link TopicDraw} selects the articles.
  *   <li>Missing line breaks: {@link CharacterCounts}.
  *   <li>Text from other articles: {@link SplicedArticle}.
  * </ul>

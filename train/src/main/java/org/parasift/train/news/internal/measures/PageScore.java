@@ -1,4 +1,4 @@
-package org.parasift.train.news.internal.development;
+package org.parasift.train.news.internal.measures;
 
 import org.parasift.train.markup.LabelledPage;
 import org.parasift.train.markup.WordGrams.Score;

@@ -1,4 +1,4 @@
-package org.parasift.train.news.internal.development;
+package org.parasift.train.news.internal.measures;
 
 import java.util.List;
 import org.parasift.io.internal.markup.HtmlText;
@@ -16,7 +16,7 @@ public final class PageFolds {
     }
 
     /** Returns whether a site's pages are held out. The fold does not depend on their content. */
-    static boolean isHeldOut(String site) {
+    public static boolean isHeldOut(String site) {
         return isHeldOut(new LabelledPage("", site, "", HtmlText.page("", ""), "", List.of(), List.of()));
     }
 }

@@ -1,4 +1,4 @@
-package org.parasift.train.news.internal.development;
+package org.parasift.train.news.internal.measures;
 
 import java.io.IOException;
 import java.nio.file.Path;
