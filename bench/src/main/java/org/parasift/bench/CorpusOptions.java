@@ -1,5 +1,6 @@
 package org.parasift.bench;
 
+import org.parasift.bench.command.BaseCommand;
 import picocli.CommandLine.Option;
 
 /** The size and seed of a generated corpus. */

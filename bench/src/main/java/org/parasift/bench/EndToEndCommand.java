@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.BaseCommand;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.process.EndToEnd;
 import org.parasift.bench.report.Report;
 import org.parasift.bench.report.RunInfo;

@@ -15,7 +15,8 @@ public final class Main {
         System.exit(commandLine().execute(args));
     }
 
-    static CommandLine commandLine() {
+    /** Returns the commands, with their help layout and error handling. */
+    public static CommandLine commandLine() {
         CommandLine bench = new CommandLine(new BenchCommand());
         headings(bench);
         return bench.setParameterExceptionHandler((e, args) -> {

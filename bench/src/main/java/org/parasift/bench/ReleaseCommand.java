@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.BaseCommand;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.process.Checkout;
 import org.parasift.bench.process.StartRun;
 import org.parasift.bench.process.StoppingRule;

@@ -3,6 +3,8 @@ package org.parasift.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.parasift.bench.command.BaseCommand;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.report.Report;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.BaseCommand;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.process.SparkRun;
 import org.parasift.bench.report.RunInfo;
 import picocli.CommandLine.Command;

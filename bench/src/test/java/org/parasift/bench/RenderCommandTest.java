@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.StoredReport;
 import org.parasift.bench.report.Table;

@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;

@@ -1,9 +1,10 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.internal.templates.SiteCorpora;
 import org.parasift.bench.internal.templates.TemplateBenchmark;
 import org.parasift.bench.report.ScoreReport;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Option;
         header = "Measures site templates and the drop threshold.",
         description = "Compares the built-in model with and without site templates, and with two baselines.",
         footer = "  parasift bench templates --data DIR")
-final class TemplatesCommand extends ScoreCommand {
+public final class TemplatesCommand extends ScoreCommand {
     @Option(
             names = "--fit",
             paramLabel = "FILE",

@@ -1,10 +1,11 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.internal.scrapers.ScraperBenchmark;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
             "  parasift bench scrapers --data DIR",
             "  parasift bench scrapers --data . --pages pages.jsonl --texts texts.jsonl -m news.psm --out report/"
         })
-final class ScrapersCommand extends ScoreCommand {
+public final class ScrapersCommand extends ScoreCommand {
     private static final int QUICK_PAGES = 10;
 
     @Option(

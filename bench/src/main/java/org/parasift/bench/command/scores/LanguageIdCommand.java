@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import org.parasift.bench.internal.languages.LanguageIdBenchmark;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
         name = "language-id",
         description = "Compares the built-in language identifier with OpenNLP's on languages/ntrex-dev.jsonl.xz.",
         footer = "  parasift bench language-id --data DIR")
-final class LanguageIdCommand extends ScoreCommand {
+public final class LanguageIdCommand extends ScoreCommand {
     private static final String FILE = "languages/ntrex-dev.jsonl.xz";
 
     @Override

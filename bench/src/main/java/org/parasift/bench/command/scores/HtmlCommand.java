@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
                 "Cross-validates the markup model by site on html-dev.jsonl.xz, in DIR or DIR/html, and compares it with the stored output of"
                         + " trafilatura and Readability. Prints and writes html.md and html.json.",
         footer = {"  parasift bench html --data DIR", "  parasift bench html --data DIR --texts texts.jsonl"})
-final class HtmlCommand extends ScoreCommand {
+public final class HtmlCommand extends ScoreCommand {
     @Option(
             names = "--texts",
             paramLabel = "FILE",

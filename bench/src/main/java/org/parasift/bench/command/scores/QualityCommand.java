@@ -1,10 +1,11 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.quality.QualityRun;
 import org.parasift.bench.quality.UnseenArticles;
 import org.parasift.bench.report.ScoreReport;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Option;
             "  parasift bench quality --data DIR --ablation",
             "  parasift bench quality --data DIR --quick --out quick/"
         })
-final class QualityCommand extends ScoreCommand {
+public final class QualityCommand extends ScoreCommand {
 
     @Option(
             names = "--labels",

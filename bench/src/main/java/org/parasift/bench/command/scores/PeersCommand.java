@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.internal.peers.TrainingLines;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.RunInfo;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
             "  parasift bench html --data DIR --texts held-out.jsonl",
             "  parasift bench peers --data DIR --held-out held-out.jsonl"
         })
-final class PeersCommand extends ScoreCommand {
+public final class PeersCommand extends ScoreCommand {
     private static final String PAGES = "html/html-dev.jsonl.xz";
     private static final String ARTICLES = "text-news.jsonl.xz";
 

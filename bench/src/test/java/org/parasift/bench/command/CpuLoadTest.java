@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,10 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.internal.segments.SegmentBenchmark;
 import org.parasift.bench.quality.ScrapedText;
 import org.parasift.bench.report.ScoreReport;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Mixin;
         header = "Scores the built-in model on articles with missing or misplaced line breaks.",
         description = "Writes segments.md, segments.html and segments.json.",
         footer = "  parasift bench segments --data DIR --compare release-0.3.0.psm")
-final class SegmentsCommand extends ScoreCommand {
+public final class SegmentsCommand extends ScoreCommand {
     @Mixin
     private ComparedCleaners cleaners = new ComparedCleaners();
 

@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -10,29 +10,29 @@ import picocli.CommandLine.Spec;
 
 /** A command of {@code parasift bench}. Its footer lists examples. */
 @Command(sortOptions = false, footerHeading = "%nExamples:%n")
-abstract class BaseCommand implements Callable<Integer> {
+public abstract class BaseCommand implements Callable<Integer> {
     @Spec
-    CommandSpec spec = CommandSpec.create();
+    protected CommandSpec spec = CommandSpec.create();
 
-    PrintWriter terminal() {
+    public PrintWriter terminal() {
         return spec.commandLine().getOut();
     }
 
     /** Prints a progress message. */
-    void say(String what) {
+    protected void say(String what) {
         spec.commandLine().getErr().println(what);
     }
 
-    void warn(String what) {
+    public void warn(String what) {
         say("warning: " + what);
     }
 
-    void warnNothingIsTrained(String option) {
+    protected void warnNothingIsTrained(String option) {
         warn(option + " has no effect, because " + spec.name() + " no longer trains models");
     }
 
     /** Warns if other programs are using the CPU, and returns the run's description with that recorded. */
-    RunInfo checkLoad(RunInfo run) {
+    protected RunInfo checkLoad(RunInfo run) {
         if (run.busy() || !CpuLoad.isBusy()) {
             return run;
         }
@@ -41,7 +41,7 @@ abstract class BaseCommand implements Callable<Integer> {
     }
 
     /** Fails with a usage error unless the condition holds. */
-    void check(boolean holds, String message) {
+    public void check(boolean holds, String message) {
         if (!holds) {
             throw new ParameterException(spec.commandLine(), message);
         }

@@ -1,7 +1,8 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.internal.multilabel.MultiLabelBenchmark;
 import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.report.ScoreReport;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Command;
         description = "Compares 'train --multi-label' with fastText and scikit-learn (if installed). Trains and tunes "
                 + "on reuters-train.csv and tests on reuters-test.csv.",
         footer = "  parasift bench multi-label --data DIR")
-final class MultiLabelCommand extends ScoreCommand {
+public final class MultiLabelCommand extends ScoreCommand {
     private static final String TRAIN = "reuters-train.csv";
     private static final String TEST = "reuters-test.csv";
 

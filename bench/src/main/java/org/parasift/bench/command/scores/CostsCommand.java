@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         description =
                 "Masks each group of the network's inputs, and switches off the other parts. Writes costs.md, costs.html and costs.json.",
         footer = "  parasift bench costs --data DIR")
-final class CostsCommand extends ScoreCommand {
+public final class CostsCommand extends ScoreCommand {
     @Option(names = "--models", paramLabel = "DIR", description = "No effect; accepted for compatibility.")
     private @Nullable Path models;
 

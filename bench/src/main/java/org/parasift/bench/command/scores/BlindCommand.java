@@ -1,6 +1,7 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.quality.BlindTest;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.train.news.LabelFiles;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Mixin;
         description = "Run it on finished models only: a test set that guides development is no longer blind."
                 + " Writes blind.md, blind.html and blind.json.",
         footer = "  parasift bench blind --data DIR --compare release-0.2.0.psm")
-final class BlindCommand extends ScoreCommand {
+public final class BlindCommand extends ScoreCommand {
     @Mixin
     private ComparedCleaners cleaners = new ComparedCleaners();
 

@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
         description = "Compares fine-tuning with training from scratch on growing parts of pages-eval.csv, and measures"
                 + " what a few labelled articles do to the story text of others.",
         footer = "  parasift bench learning-curve --data DIR")
-final class LearningCurveCommand extends ScoreCommand {
+public final class LearningCurveCommand extends ScoreCommand {
     private static final String FILE = "pages-eval.csv";
     private static final String ENGLISH = "english-sites-labels.csv";
     private static final String CORRECTIONS = "corrections.csv";

@@ -1,7 +1,8 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.quality.ScrapedText;
 import org.parasift.bench.report.ScoreReport;
 import picocli.CommandLine.Command;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Mixin;
         header = "Scores the built-in model on scraped articles in languages other than English.",
         description = "Writes scraped.md, scraped.html and scraped.json.",
         footer = "  parasift bench scraped --data DIR --compare release-0.3.0.psm")
-final class ScrapedCommand extends ScoreCommand {
+public final class ScrapedCommand extends ScoreCommand {
     @Mixin
     private ComparedCleaners cleaners = new ComparedCleaners();
 

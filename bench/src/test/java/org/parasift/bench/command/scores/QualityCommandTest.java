@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.bench.Main;
 import org.parasift.bench.quality.CostBenefitRun;
 import picocli.CommandLine;
 

@@ -1,8 +1,9 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.topic.TopicRun;
 import org.parasift.classify.Model;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
             "  parasift bench topic --data DIR",
             "  parasift bench topic --data DIR --model news.psm --out report/"
         })
-final class TopicCommand extends ScoreCommand {
+public final class TopicCommand extends ScoreCommand {
     @Option(names = "--model", paramLabel = "FILE", description = "Model to measure. Default: the built-in model.")
     private @Nullable Path model;
 

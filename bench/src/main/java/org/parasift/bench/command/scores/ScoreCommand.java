@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.BaseCommand;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.report.ScoreReport;
 import picocli.CommandLine.Option;

@@ -1,9 +1,10 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.quality.LabellingRun;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.classify.Model;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
             "  parasift bench labelling --data DIR",
             "  parasift bench labelling --data DIR --model unseen.psm --splits 20"
         })
-final class LabellingCommand extends ScoreCommand {
+public final class LabellingCommand extends ScoreCommand {
     @Option(
             names = "--model",
             paramLabel = "FILE",

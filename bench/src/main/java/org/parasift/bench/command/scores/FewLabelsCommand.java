@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
         name = "few-labels",
         description = "Compares Parasift with tf-idf, Tribuo and fastText (if installed) on 8 to 128 rows per label.",
         footer = "  parasift bench few-labels --data DIR")
-final class FewLabelsCommand extends ScoreCommand {
+public final class FewLabelsCommand extends ScoreCommand {
     @Override
     ScoreReport measure() throws IOException {
         Path data = data("agnews-train.csv", "agnews-test.csv", FewLabelsRun.SECTIONS);

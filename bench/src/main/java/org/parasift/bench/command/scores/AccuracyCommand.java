@@ -1,10 +1,11 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.bench.accuracy.AccuracyRun;
+import org.parasift.bench.command.Reports;
 import org.parasift.bench.report.ScoreReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Option;
             "  parasift bench accuracy --data DIR",
             "  parasift bench accuracy --data DIR --sets agnews --out agnews/"
         })
-final class AccuracyCommand extends ScoreCommand {
+public final class AccuracyCommand extends ScoreCommand {
     @Option(
             names = "--sets",
             paramLabel = "NAME",

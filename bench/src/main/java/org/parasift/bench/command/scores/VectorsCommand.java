@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command.scores;
 
 import java.io.IOException;
 import org.parasift.bench.internal.vectors.VectorsBenchmark;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
                 "Trains on the English sentences of SIB-200 with each built-in vector table, and tests on held-out"
                         + " sentences in every language.",
         footer = "  parasift bench vectors --data DIR")
-final class VectorsCommand extends ScoreCommand {
+public final class VectorsCommand extends ScoreCommand {
     @Override
     ScoreReport measure() throws IOException {
         return VectorsBenchmark.run(data(VectorsBenchmark.SENTENCES));

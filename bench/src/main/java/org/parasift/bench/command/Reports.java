@@ -1,4 +1,4 @@
-package org.parasift.bench;
+package org.parasift.bench.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,20 +19,20 @@ import org.parasift.bench.report.StoredReport;
 import org.parasift.train.io.AtomicFile;
 
 /** A folder of reports. Pages are always rendered from the stored JSON, so rendering them again gives the same bytes. */
-record Reports(Path folder) {
+public record Reports(Path folder) {
     /** Returns the requested folder, or else {@code bench/reports} for a run to publish, or else {@code bench/target/reports}. */
-    static Reports in(@Nullable Path requested, boolean publish) {
+    public static Reports in(@Nullable Path requested, boolean publish) {
         String standard = publish ? "bench/reports" : "bench/target/reports";
         return new Reports(requested == null ? root().resolve(standard) : requested);
     }
 
     /** Returns the project folder that the launcher sets, or the working directory. */
-    static Path root() {
+    public static Path root() {
         return Path.of(System.getProperty("parasift.root", ""));
     }
 
     /** Writes {@code stem.json} and its pages, and prints the report and any reasons to doubt it. */
-    void write(String stem, Report report, PrintWriter out, Consumer<String> warn) throws IOException {
+    public void write(String stem, Report report, PrintWriter out, Consumer<String> warn) throws IOException {
         Path json = folder.resolve(stem + ".json");
         setNotesAside(stem, warn);
         report.write(json);
@@ -43,7 +43,7 @@ record Reports(Path folder) {
     }
 
     /** Writes {@code NAME.json} and its pages, and returns the Markdown page. */
-    String write(ScoreReport report, Map<String, String> conditions, Consumer<String> warn) throws IOException {
+    public String write(ScoreReport report, Map<String, String> conditions, Consumer<String> warn) throws IOException {
         Path json = folder.resolve(report.name() + ".json");
         setNotesAside(report.name(), warn);
         AtomicFile.write(json, report.json(conditions));
@@ -66,7 +66,7 @@ record Reports(Path folder) {
     }
 
     /** Writes the Markdown page, its charts and the HTML page of a stored report. */
-    StoredReport render(Path json) throws IOException {
+    public StoredReport render(Path json) throws IOException {
         StoredReport report = StoredReport.read(json);
         String stem = report.stem();
         for (Map.Entry<String, String> chart : report.page().charts(stem).entrySet()) {
@@ -78,7 +78,7 @@ record Reports(Path folder) {
     }
 
     /** Renders every report in the folder, writes {@code index.md} and {@code index.html}, and returns the count. */
-    int renderAll() throws IOException {
+    public int renderAll() throws IOException {
         List<StoredReport> reports = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path json : files.filter(file -> file.toString().endsWith(".json"))
