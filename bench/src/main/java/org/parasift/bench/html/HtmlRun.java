@@ -90,7 +90,7 @@ public final class HtmlRun {
                 .parallel()
                 .mapToObj(fold -> training.fit(page -> page.fold(FOLDS) != fold, Map.of()))
                 .toList();
-        ArticleCleaner anyTopic = ArticleCleaner.builtIn().anySubject();
+        ArticleCleaner anyTopic = ArticleCleaner.builtIn().anyTopic();
         for (LabelledPage page : pages) {
             ArticleCleaner heldOut = anyTopic.with(own -> own.withMarkup(() -> models.get(page.fold(FOLDS))));
             add(OURS, page.id(), heldOut.clean(page.page()).text());

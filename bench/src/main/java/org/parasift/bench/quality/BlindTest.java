@@ -25,7 +25,7 @@ public final class BlindTest {
         List<List<Object>> rows = new ArrayList<>();
         List<SpamScores> own = new ArrayList<>();
         cleaners.forEach((name, cleaner) -> {
-            own.add(SpamScores.of(CleanedLine.removals(cleaner.anySubject(), data.test()), SEED));
+            own.add(SpamScores.of(CleanedLine.removals(cleaner.anyTopic(), data.test()), SEED));
             rows.add(row(name, own.get(own.size() - 1)));
         });
         List<Example> counted = data.test().stream().filter(Example::counts).toList();

@@ -89,7 +89,7 @@ public final class ScrapedText {
      * @param cleaners the cleaners by name, starting with the built-in one; the others appear only in the first table
      */
     public ScoreReport report(Map<String, ArticleCleaner> cleaners) {
-        ArticleCleaner first = cleaners.values().iterator().next().anySubject();
+        ArticleCleaner first = cleaners.values().iterator().next().anyTopic();
         List<Prediction> predictions = CleanedLine.removals(first, test);
         List<Table> tables = List.of(overall(cleaners), byLanguage(predictions), thresholds(first));
         SpamScores scores = SpamScores.of(predictions, SEED);
@@ -104,7 +104,7 @@ public final class ScrapedText {
     private Table overall(Map<String, ArticleCleaner> cleaners) {
         List<List<Object>> rows = new ArrayList<>();
         cleaners.forEach((name, cleaner) -> {
-            List<Prediction> predictions = CleanedLine.removals(cleaner.anySubject(), test);
+            List<Prediction> predictions = CleanedLine.removals(cleaner.anyTopic(), test);
             rows.add(row(name, SpamScores.of(predictions, SEED)));
         });
         SpamScores.ofRules(test.stream().filter(Example::counts).toList(), SEED)

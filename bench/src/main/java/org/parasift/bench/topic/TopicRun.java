@@ -200,8 +200,8 @@ public final class TopicRun {
 
     private Table checks(Path data, Path labels, Map<String, String> hashes) throws IOException {
         // The subject column is read in place of the site, to select the geopolitics articles.
-        CsvColumns bySubject = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "subject");
-        Corpus recent = CorpusReader.readCsv(data.resolve(RECENT), bySubject);
+        CsvColumns byTopic = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "subject");
+        Corpus recent = CorpusReader.readCsv(data.resolve(RECENT), byTopic);
         Corpus older = CorpusReader.readCsv(data.resolve(OLDER), CsvColumns.USUAL);
         hashes.putAll(recent.hashes());
         hashes.putAll(older.hashes());

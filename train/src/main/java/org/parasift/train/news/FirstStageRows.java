@@ -18,7 +18,7 @@ import org.parasift.train.news.NewsSettings.Subject;
  *
  * @param knowledge the word vectors and text scores that the model stores
  */
-record FirstStageRows(ColumnTable boilerplate, ColumnTable unrelated, ColumnTable subjects, Knowledge knowledge) {
+record FirstStageRows(ColumnTable boilerplate, ColumnTable unrelated, ColumnTable topics, Knowledge knowledge) {
     /** Trains the trees. The recipe may have fewer feature families than the one that the rows were extracted with. */
     @SuppressWarnings("deprecation") // smoothing still applies to trees
     Model fit(NewsSettings recipe, Settings settings) {
@@ -36,14 +36,14 @@ record FirstStageRows(ColumnTable boilerplate, ColumnTable unrelated, ColumnTabl
                 unrelated.select(columns, settings.pattern("first-stage.unrelated.hidden-columns")),
                 foreign.trees(),
                 seed);
-        Optional<Subject> subject = recipe.subject();
+        Optional<Subject> topic = recipe.subject();
         double unrelatedBase = -foreign.factor() * foreign.offset();
-        double[] base = subject.map(of -> new double[] {0, unrelatedBase, -of.factor() * of.offset()})
+        double[] base = topic.map(of -> new double[] {0, unrelatedBase, -of.factor() * of.offset()})
                 .orElse(new double[] {0, unrelatedBase});
         Trees.Builder all =
                 Trees.builder(columns, base).all(0, boilerplateTrees).all(1, unrelatedTrees.times(foreign.factor()));
-        subject.ifPresent(
-                of -> all.all(2, TreeFitter.fit(subjects, of.trees(), seed).times(of.factor())));
+        topic.ifPresent(
+                of -> all.all(2, TreeFitter.fit(topics, of.trees(), seed).times(of.factor())));
         return Model.trees(recipe.recipe(), NewsData.LABELS, Link.EITHER, all.build(), knowledge)
                 .with(new RunSmoothing(1, foreign.factor() * foreign.step()));
     }

@@ -38,7 +38,7 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
  * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
  */
 public final class NewsDataReader {
-    private static final List<ArticleSubject> SUBJECTS =
+    private static final List<ArticleSubject> TOPICS =
             List.of(ArticleSubject.GEOPOLITICS, ArticleSubject.MIXED, ArticleSubject.OTHER);
 
     /** Replaces a line of invisible characters, which label files count as a paragraph. */
@@ -67,7 +67,7 @@ public final class NewsDataReader {
     private NewsData all(Path folder, LabelFiles labelFiles) throws IOException {
         List<RawArticle> raw = raw(folder.resolve("articles-raw.jsonl.gz"));
         if (labelFiles.subjects().isPresent()) {
-            setSubjects(raw, labelFiles.subjects().get());
+            setTopics(raw, labelFiles.subjects().get());
         }
         CsvColumns bySource = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "source");
         List<Example> pages = csv(folder.resolve("pages-train.csv"), bySource).stream()
@@ -195,8 +195,8 @@ public final class NewsDataReader {
     }
 
     /** Applies the topic labels to the articles. */
-    private void setSubjects(List<RawArticle> raw, Path file) throws IOException {
-        List<String> known = SUBJECTS.stream().map(ArticleSubject::text).toList();
+    private void setTopics(List<RawArticle> raw, Path file) throws IOException {
+        List<String> known = TOPICS.stream().map(ArticleSubject::text).toList();
         SubjectTable table = SubjectTable.read(file, known);
         hashes.put(file.getFileName().toString(), table.hash());
         Set<String> ids = raw.stream().map(article -> article.article().id()).collect(Collectors.toSet());
@@ -206,8 +206,8 @@ public final class NewsDataReader {
             }
         }
         raw.replaceAll(article -> {
-            String subject = table.subjects().get(article.article().id());
-            return subject == null ? article : article.on(SUBJECTS.get(known.indexOf(subject)));
+            String topic = table.subjects().get(article.article().id());
+            return topic == null ? article : article.on(TOPICS.get(known.indexOf(topic)));
         });
     }
 

@@ -30,7 +30,7 @@ import org.parasift.train.news.internal.trees.SiteWeights;
  */
 public final class NewsTrainer {
     /** Paragraph-level columns, which say nothing about the article's topic. */
-    private static final Pattern HIDDEN_FROM_SUBJECT =
+    private static final Pattern HIDDEN_FROM_TOPIC =
             Pattern.compile("(?!text:other-subjects-(article|lead|whole)$).*");
 
     private NewsTrainer() {}
@@ -94,14 +94,14 @@ public final class NewsTrainer {
         int most = Math.max(
                 recipe.splices(), recipe.foreign().map(Foreign::splices).orElse(0));
         List<Example> synthetic = synthetic(data, most, settings);
-        List<Example> bySubject = recipe.subject().isPresent() ? bySubject(data.raw(), seed) : List.of();
+        List<Example> byTopic = recipe.subject().isPresent() ? byTopic(data.raw(), seed) : List.of();
         SiteWeights sites = new SiteWeights(data.labelled(), settings);
         double pageWeight = settings.number("first-stage.boilerplate.page-weight");
 
         FeatureRecipe features = recipe.recipe();
         ColumnTable siteSpam = new ColumnTable(recipe.columns());
         ColumnTable foreignProse = new ColumnTable(recipe.columns());
-        ColumnTable subjects = new ColumnTable(recipe.columns(), HIDDEN_FROM_SUBJECT);
+        ColumnTable topics = new ColumnTable(recipe.columns(), HIDDEN_FROM_TOPIC);
         for (int fold = 0; fold < texts.folds(); fold++) {
             // Rows get text scores that were trained without their site; others would be too good, and trees would
             // overfit.
@@ -117,11 +117,11 @@ public final class NewsTrainer {
                         row -> NewsData.isSpam(row) && !row.kind().equals(Kinds.BLURB) ? 0 : how.weight();
                 add(foreignProse, first(splices, how.splices()), weight, extractor);
             }
-            add(subjects, texts.inFold(fold, bySubject), row -> 1, extractor);
-            add(subjects, texts.inFold(fold, texts.otherPages), row -> 1, extractor);
+            add(topics, texts.inFold(fold, byTopic), row -> 1, extractor);
+            add(topics, texts.inFold(fold, texts.otherPages), row -> 1, extractor);
         }
         return new FirstStageRows(
-                siteSpam, foreignProse, subjects, known.serving().with(texts.without(-1)));
+                siteSpam, foreignProse, topics, known.serving().with(texts.without(-1)));
     }
 
     /** Adds the counted rows, which must be grouped by article, to the training data of an ensemble. */
@@ -170,7 +170,7 @@ public final class NewsTrainer {
     }
 
     /** Returns two rows for each article with a known topic: the whole text and its beginning. */
-    private static List<Example> bySubject(List<RawArticle> raw, long seed) {
+    private static List<Example> byTopic(List<RawArticle> raw, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Example> rows = new ArrayList<>();
         for (RawArticle article : raw) {

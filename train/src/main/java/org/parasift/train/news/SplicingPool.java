@@ -36,14 +36,14 @@ public record SplicingPool(
     /** Creates the training pool: the {@link #spliced} articles, with labelled ones as further hosts. */
     static SplicingPool of(NewsData data, Settings settings) {
         List<RawArticle> pool = spliced(data, settings);
-        // If no subject is known, any article may be put into any other.
-        boolean filed = pool.stream().anyMatch(article -> article.subject() != ArticleSubject.UNCLEAR);
-        Predicate<RawArticle> isHost = article -> (!filed || article.subject() != ArticleSubject.OTHER)
+        // If no topic is known, any article may be put into any other.
+        boolean hasTopics = pool.stream().anyMatch(article -> article.subject() != ArticleSubject.UNCLEAR);
+        Predicate<RawArticle> isHost = article -> (!hasTopics || article.subject() != ArticleSubject.OTHER)
                 && article.article().paragraphs().size() >= MIN_PARAGRAPHS
                 && article.article().paragraphs().size() <= MAX_PARAGRAPHS;
         List<RawArticle> alike = pool.stream().filter(isHost).toList();
-        // Without subjects it is the preset's data, whose few labelled articles make bad hosts.
-        Stream<RawArticle> labelled = filed ? withoutForeignProse(data).filter(isHost) : Stream.empty();
+        // Without topics it is the preset's data, whose few labelled articles make bad hosts.
+        Stream<RawArticle> labelled = hasTopics ? withoutForeignProse(data).filter(isHost) : Stream.empty();
         List<String> titles = new ArrayList<>();
         pool.stream()
                 .map(RawArticle::title)
@@ -53,7 +53,7 @@ public record SplicingPool(
         return new SplicingPool(
                 articles(Stream.concat(alike.stream(), labelled), data),
                 articles(alike.stream(), data),
-                articles(pool.stream().filter(article -> !filed || article.subject() == ArticleSubject.OTHER), data),
+                articles(pool.stream().filter(article -> !hasTopics || article.subject() == ArticleSubject.OTHER), data),
                 titles);
     }
 
@@ -91,7 +91,7 @@ public record SplicingPool(
                 mixed.add(id);
             }
         }
-        data.raw().forEach(article -> pure.replace(article.article().id(), article)); // with title and subject
+        data.raw().forEach(article -> pure.replace(article.article().id(), article)); // with title and topic
         pure.keySet().removeAll(mixed);
         return pure.values().stream();
     }

@@ -24,7 +24,7 @@ import org.parasift.train.news.internal.trees.SiteWeights;
 
 /**
  * Trains the linear word scores that the trees use as columns: for boilerplate, for headlines, and optionally for the
- * topic ({@link SubjectScoreTraining}). Each is trained out-of-fold by site for the training rows, and on all data for
+ * topic ({@link TopicScoreTraining}). Each is trained out-of-fold by site for the training rows, and on all data for
  * the model. A spliced article belongs to its host's fold.
  */
 final class TextScoreTraining {
@@ -81,9 +81,9 @@ final class TextScoreTraining {
         List<String> labels = List.of(SENTENCE, NewsSettings.HEADLINE_SCORE);
         fitters.add(new Folded(new TextScoreFitter(NewsSettings.HEADLINE_SCORE, labels, lines, even, words), lines));
         if (recipe.subject().isPresent()) {
-            SubjectScoreTraining subjects = new SubjectScoreTraining(data, raw, recipe.textRecipe(), seed);
-            fitters.add(new Folded(subjects.fitter(), subjects.rows()));
-            otherPages.addAll(subjects.otherPages());
+            TopicScoreTraining topics = new TopicScoreTraining(data, raw, recipe.textRecipe(), seed);
+            fitters.add(new Folded(topics.fitter(), topics.rows()));
+            otherPages.addAll(topics.otherPages());
         }
     }
 

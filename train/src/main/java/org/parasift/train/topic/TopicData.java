@@ -86,7 +86,7 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         double multilingualWeight = settings.number("topic.multilingual-weight");
         double briefWeight = settings.number("topic.synthetic-brief-weight");
         SortedMap<String, String> hashes = new TreeMap<>();
-        Map<String, String> subjects = table(labels.resolve(SUBJECTS), hashes);
+        Map<String, String> allSidesTopics = table(labels.resolve(SUBJECTS), hashes);
         Map<String, String> unused = new LinkedHashMap<>(table(labels.resolve(LABELS), hashes));
         Set<String> heldOut =
                 CorpusReader.readCsv(data.resolve("articles-dev.csv"), CsvColumns.USUAL).examples().stream()
@@ -104,7 +104,7 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
             String id = json.path("id").asText();
             String own = unused.remove(id);
             if (!heldOut.contains(id)) {
-                add(articles, json, own != null ? own : subjects.getOrDefault(id, ""), allSidesWeight);
+                add(articles, json, own != null ? own : allSidesTopics.getOrDefault(id, ""), allSidesWeight);
             }
         });
         Map<String, String> unusedForeign = new LinkedHashMap<>(table(labels.resolve(MULTILINGUAL_LABELS), hashes));

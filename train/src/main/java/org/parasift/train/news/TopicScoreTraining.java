@@ -19,7 +19,7 @@ import org.parasift.train.news.internal.examples.NewsExamples;
  * political, so pages and clickbait supply the words of sport, food and gossip. A page counts as off-topic if a score
  * trained on the articles alone says so.
  */
-final class SubjectScoreTraining {
+final class TopicScoreTraining {
     private static final String GEOPOLITICS = "geopolitics";
     private static final List<String> LABELS = List.of(GEOPOLITICS, NewsSettings.SUBJECT_SCORE);
 
@@ -40,7 +40,7 @@ final class SubjectScoreTraining {
     private final List<Example> otherPages = new ArrayList<>();
 
     /** Collects the training rows, skipping articles whose topic is unclear. */
-    SubjectScoreTraining(NewsData data, List<RawArticle> raw, FeatureRecipe recipe, long seed) {
+    TopicScoreTraining(NewsData data, List<RawArticle> raw, FeatureRecipe recipe, long seed) {
         this.words = recipe.ofWholeArticles().compile();
         for (RawArticle article : raw) {
             Article text = article.article();

@@ -20,7 +20,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
 
-class SubjectScoreTrainingTest {
+class TopicScoreTrainingTest {
     private static final String WORLD =
             "The army crossed the border near the river and the ministers spoke of a treaty.";
     private static final String HOME =
@@ -28,7 +28,7 @@ class SubjectScoreTrainingTest {
     private static final String SPORT = "The striker scored twice and voters of the club cheered for the school team.";
 
     /** Thirty articles of each subject, a page on either, and sixty headlines of clickbait, of which a third teaches. */
-    private static SubjectScoreTraining subjects() {
+    private static TopicScoreTraining topics() {
         List<RawArticle> raw = new ArrayList<>();
         for (int i = 0; i < 30; i++) {
             raw.add(article("world" + i, WORLD, ArticleSubject.GEOPOLITICS));
@@ -42,7 +42,7 @@ class SubjectScoreTrainingTest {
                 .toList();
         NewsData data = new NewsData(
                 List.of(), pages, raw, clickbait, new HashSet<>(clickbait), Map.of(), Set.of(), new TreeMap<>());
-        return new SubjectScoreTraining(data, raw, NewsSettings.USUAL.textRecipe(), 1);
+        return new TopicScoreTraining(data, raw, NewsSettings.USUAL.textRecipe(), 1);
     }
 
     private static RawArticle article(String id, String text, ArticleSubject subject) {
@@ -55,8 +55,8 @@ class SubjectScoreTrainingTest {
 
     @Test
     void whatIsLearnedFrom() {
-        SubjectScoreTraining subjects = subjects();
-        Map<String, Long> rows = subjects.rows().stream()
+        TopicScoreTraining topics = topics();
+        Map<String, Long> rows = topics.rows().stream()
                 .collect(Collectors.groupingBy(
                         row -> row.article().id().replaceAll("\\d.*", "") + " " + row.label(), Collectors.counting()));
         assertThat(rows)
@@ -67,7 +67,7 @@ class SubjectScoreTrainingTest {
                         Map.entry("side other-subjects", 30L),
                         Map.entry("sport other-subjects", 1L),
                         Map.entry("Number  other-subjects", 2L));
-        assertThat(subjects.otherPages())
+        assertThat(topics.otherPages())
                 .as("the page on a war is not on another subject")
                 .extracting(row -> row.article().id())
                 .containsExactly("sport");
@@ -75,9 +75,9 @@ class SubjectScoreTrainingTest {
 
     @Test
     void anArticleWithTwoSidesScoresBetweenTheOthers() {
-        SubjectScoreTraining subjects = subjects();
-        int[] all = IntStream.range(0, subjects.rows().size()).toArray();
-        TextScores score = TextScoreFitter.together(List.of(subjects.fitter().fit(all, 1)));
+        TopicScoreTraining topics = topics();
+        int[] all = IntStream.range(0, topics.rows().size()).toArray();
+        TextScores score = TextScoreFitter.together(List.of(topics.fitter().fit(all, 1)));
         FeatureExtractor words =
                 NewsSettings.USUAL.textRecipe().ofWholeArticles().compile();
         List<Double> scores = new ArrayList<>();
