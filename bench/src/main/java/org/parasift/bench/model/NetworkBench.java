@@ -8,9 +8,11 @@ import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.report.Label;
 import org.parasift.bench.text.BenchText;
 import org.parasift.bench.text.Counters;
+import org.parasift.bench.text.LabelledText;
 import org.parasift.bench.text.NewsText;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Session;
 import org.parasift.classify.internal.network.ForwardPass;
 import org.parasift.classify.internal.network.Network;
 import org.parasift.classify.internal.network.Output;
@@ -25,11 +27,11 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * How fast is each step of the built-in network, compared with the tokenizer? Every step handles the same English
- * articles, with their lines as units.
+ * How fast does the built-in network score lines, compared with a linear model, and how fast is each of its steps? Both
+ * models start from the text of the same English articles.
  */
 @State(Scope.Thread)
-@Label(value = "How fast is each step of the network?", items = "lines")
+@Label(value = "How fast are the network and its steps, compared with a linear model?", items = "lines")
 public class NetworkBench {
     private final List<Article> articles = NewsText.articles().stream()
             .filter(article ->
@@ -41,6 +43,8 @@ public class NetworkBench {
             articles.stream().mapToLong(article -> article.paragraphs().size()).sum();
     private final Network network =
             NetworkRows.networkOf(ParagraphClassifier.builtIn().model()).orElseThrow();
+    final ParagraphClassifier linear = ParagraphClassifier.of(SameWeights.of(LabelledText.generatedUpTo(500_000)).ours());
+    private final Session linearSession = linear.session();
     private final Tokens tokens = new Tokens();
     private final Page page = new Page();
     private final TextEncoder encoder = new TextEncoder(network.vectors());
@@ -63,9 +67,40 @@ public class NetworkBench {
         }
     }
 
+    /** Runs all steps on each article, and counts the lines that score as spam. */
+    @Benchmark
+    @Label(value = "Parasift's network", ours = true)
+    public long parasift(Counters work) {
+        long spam = 0;
+        for (Article article : articles) {
+            encode(article);
+            for (int unit = 0; unit < encoder.size(); unit++) {
+                network.embed(encoder.unit(unit), embeddings, pass.input(unit));
+            }
+            spam += runLayers(encoder.size());
+        }
+        work.add(bytes, lines);
+        return spam;
+    }
+
+    /** Classifies each line by its words and bigrams, and sums the indexes of the labels. */
+    @Benchmark
+    @Label("a linear bigram model in Parasift")
+    public long linearModel(Counters work) {
+        long sum = 0;
+        for (Article article : articles) {
+            linearSession.open(article);
+            for (int line = 0; line < article.paragraphs().size(); line++) {
+                sum += linearSession.classify(line);
+            }
+        }
+        work.add(bytes, lines);
+        return sum;
+    }
+
     /** Tokenizes each line, and counts the tokens. */
     @Benchmark
-    @Label("the tokenizer alone")
+    @Label(value = "step: tokenizer", ours = true)
     public long tokenizer(Counters work) {
         long count = 0;
         for (Article article : articles) {
@@ -81,7 +116,7 @@ public class NetworkBench {
 
     /** Tokenizes and encodes each article, and counts the hashed features. */
     @Benchmark
-    @Label(value = "Parasift encoder, with the tokenizer", ours = true)
+    @Label(value = "step: tokenizer and encoder", ours = true)
     public long parasiftEncoder(Counters work) {
         long features = 0;
         for (Article article : articles) {
@@ -107,7 +142,7 @@ public class NetworkBench {
 
     /** Sums the embeddings of each line, and counts the lines whose first value is positive. */
     @Benchmark
-    @Label(value = "Parasift embeddings", ours = true)
+    @Label(value = "step: embeddings", ours = true)
     public long parasiftEmbeddings(Counters work) {
         long positive = 0;
         for (EncodedUnit unit : encoded) {
@@ -120,7 +155,7 @@ public class NetworkBench {
 
     /** Applies the dense and the recurrent layers to each article, and counts the lines that score as spam. */
     @Benchmark
-    @Label(value = "Parasift forward pass", ours = true)
+    @Label(value = "step: forward pass", ours = true)
     public long parasiftForwardPass(Counters work) {
         long spam = 0;
         int next = 0;
@@ -130,12 +165,19 @@ public class NetworkBench {
                 float[] inputs = embedded.get(next++);
                 System.arraycopy(inputs, 0, pass.input(unit), 0, inputs.length);
             }
-            pass.run(units, state -> {});
-            for (int unit = 0; unit < units; unit++) {
-                spam += pass.output(unit, Output.SPAM) > 0 ? 1 : 0;
-            }
+            spam += runLayers(units);
         }
         work.add(bytes, lines);
+        return spam;
+    }
+
+    /** Returns the number of units that score as spam. */
+    private int runLayers(int units) {
+        pass.run(units, state -> {});
+        int spam = 0;
+        for (int unit = 0; unit < units; unit++) {
+            spam += pass.output(unit, Output.SPAM) > 0 ? 1 : 0;
+        }
         return spam;
     }
 }

@@ -161,6 +161,14 @@ class ModelBenchmarksTest {
                 .isBetween(2 * tokens, 6 * tokens);
         assertThat(BenchmarkMethods.call(bench, "parasiftEmbeddings", new Counters()))
                 .isStrictlyBetween(0L, work.items);
+        assertThat(BenchmarkMethods.call(bench, "parasift", new Counters()))
+                .as("the whole network and its separate steps")
+                .isEqualTo(BenchmarkMethods.call(bench, "parasiftForwardPass", new Counters()));
+        long labelIndexes = NewsText.articles().stream()
+                .flatMap(article -> bench.linear.classify(article).stream())
+                .mapToLong(verdict -> bench.linear.model().labels().indexOf(verdict.label()))
+                .sum();
+        assertThat(BenchmarkMethods.call(bench, "linearModel", new Counters())).isEqualTo(labelIndexes);
     }
 
     @Test
