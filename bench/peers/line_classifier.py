@@ -11,8 +11,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-import fasttext  # type: ignore[import-untyped]
-
 STORY_RECALL = 0.996  # the built-in model's setting network.english.target-recall
 _FULL_WEIGHT_LINES = 100  # beyond this number of lines, a site counts by the square root
 _SEED = 1
@@ -95,6 +93,8 @@ def train(lines: Sequence[Line], candidates: Sequence[Settings] = CANDIDATES) ->
 
 
 def fit(lines: Sequence[Line], settings: Settings) -> Model:
+    import fasttext  # everything else works without it
+
     rows = [f"{_SPAM if line.spam else _STORY} {preprocess(line.text, settings.lowercase)}\n" for line in lines]
     random.Random(_SEED).shuffle(rows)  # fastText reads the file in order
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:

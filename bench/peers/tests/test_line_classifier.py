@@ -24,6 +24,7 @@ def test_the_recall_threshold_drops_four_story_lines_in_a_thousand():
     assert threshold_for_recall(lines, range(1002)) == 996
 
 
+@pytest.mark.needs_fasttext
 def test_training_is_deterministic_and_ends_on_all_sites():
     texts = {"Subscribe now": True, "The talks ended.": False}
     lines = [line(spam, text, held_out=held) for text, spam in texts.items() for held in (True, False)] * 50

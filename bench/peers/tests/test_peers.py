@@ -26,7 +26,8 @@ def test_intervals_resample_whole_sites():
     assert estimate([("a", 1, 1)] * 50 + [("b", 0, 1)] * 50) == {"value": 0.5, "low": 0, "high": 1}
 
 
-def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
+@pytest.mark.parametrize("fasttext", [False, pytest.param(True, marks=pytest.mark.needs_fasttext)])
+def test_a_run_scores_every_system_and_the_held_out_output(tmp_path, fasttext):
     html = "<html><body><article>" + "".join(f"<p>{line}</p>" for line in STORY) + "</article></body></html>"
     page = {"id": "p", "site": "d", "language": "en", "html": html, "body": " ".join(STORY), "origin": "x/y"}
     article = {"id": "a", "title": "Talks", "text": "\n\n".join([*STORY, " Subscribe to our newsletter", "Unsure"])}
@@ -45,14 +46,17 @@ def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
     for name, text in files.items():
         (tmp_path / name).write_text(text)
 
-    arguments = ["pages", "articles", "labels", "report", "--held-out=held-out", "--training=training", "--quick"]
+    arguments = ["pages", "articles", "labels", "report", "--held-out=held-out", "--quick"]
+    if fasttext:
+        arguments.append("--training=training")
     subprocess.run([sys.executable, peers.__file__, *arguments], cwd=tmp_path, check=True)
 
     text, pages, speed = (table["rows"] for table in json.loads((tmp_path / "report").read_text())["tables"])
+    # fastText keeps the citation that C4 deletes.
+    trained = [("fastText", 1, 0), ("fastText, best-F1 threshold", 1, 0)] if fasttext else []
     assert [(row["System"], row["Spam F1"]["value"], row["Articles emptied"]) for row in text] == [
         ("Parasift", 1, 0),
-        ("fastText", 1, 0),  # it keeps the citation that C4 deletes
-        ("fastText, best-F1 threshold", 1, 0),
+        *trained,
         ("C4, line rules only", 1, 0),
         ("C4", 0.4, 1),  # it requires five sentences
         ("FineWeb", 0.4, 1),
@@ -64,7 +68,7 @@ def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
     ]
     by_source = [row["System"] for row in pages if row["Pages"] == "From x/y (1)"]
     assert by_source == ["Parasift", "trafilatura", "Resiliparse", "jusText"]
-    assert [row["Passes"] for row in speed] == [1] * 10
+    assert [row["Passes"] for row in speed] == [1] * (8 + len(trained))
 
 
 def test_fasttext_is_skipped_without_training_lines():
