@@ -43,7 +43,8 @@ public class NetworkBench {
             articles.stream().mapToLong(article -> article.paragraphs().size()).sum();
     private final Network network =
             NetworkRows.networkOf(ParagraphClassifier.builtIn().model()).orElseThrow();
-    final ParagraphClassifier linear = ParagraphClassifier.of(SameWeights.of(LabelledText.generatedUpTo(500_000)).ours());
+    final ParagraphClassifier linear = ParagraphClassifier.of(
+            SameWeights.of(LabelledText.generatedUpTo(500_000)).ours());
     private final Session linearSession = linear.session();
     private final Tokens tokens = new Tokens();
     private final Page page = new Page();

@@ -65,7 +65,9 @@ public final class ScrapedText {
     }
 
     private Optional<Source> source(String id) {
-        return records.containsKey(id) ? Optional.of(new Source(field(id, "text"), field(id, "site"))) : Optional.empty();
+        return records.containsKey(id)
+                ? Optional.of(new Source(field(id, "text"), field(id, "site")))
+                : Optional.empty();
     }
 
     /** Returns the rows of the test set. */

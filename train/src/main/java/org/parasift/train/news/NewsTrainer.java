@@ -30,8 +30,7 @@ import org.parasift.train.news.internal.trees.SiteWeights;
  */
 public final class NewsTrainer {
     /** Paragraph-level columns, which say nothing about the article's topic. */
-    private static final Pattern HIDDEN_FROM_TOPIC =
-            Pattern.compile("(?!text:other-subjects-(article|lead|whole)$).*");
+    private static final Pattern HIDDEN_FROM_TOPIC = Pattern.compile("(?!text:other-subjects-(article|lead|whole)$).*");
 
     private NewsTrainer() {}
 

@@ -108,11 +108,14 @@ public record RecentArticles(
             throws IOException {
         LabelTable table = LabelTable.read(file);
         hashes.put(FOLDER + "/" + file.getFileName(), table.hash());
-        return NewsExamples.join(file, table, id -> Optional.ofNullable(sources.get(id)).map(RecentArticles::source), FILE);
+        return NewsExamples.join(
+                file, table, id -> Optional.ofNullable(sources.get(id)).map(RecentArticles::source), FILE);
     }
 
     private static Source source(JsonNode record) {
-        return new Source(record.path("text").asText(), NewsExamples.domain(record.path("site").asText()));
+        return new Source(
+                record.path("text").asText(),
+                NewsExamples.domain(record.path("site").asText()));
     }
 
     /** Removes the rows that share a site with the test set, or an agency story. */

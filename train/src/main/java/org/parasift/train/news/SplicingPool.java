@@ -53,7 +53,8 @@ public record SplicingPool(
         return new SplicingPool(
                 articles(Stream.concat(alike.stream(), labelled), data),
                 articles(alike.stream(), data),
-                articles(pool.stream().filter(article -> !hasTopics || article.subject() == ArticleSubject.OTHER), data),
+                articles(
+                        pool.stream().filter(article -> !hasTopics || article.subject() == ArticleSubject.OTHER), data),
                 titles);
     }
 

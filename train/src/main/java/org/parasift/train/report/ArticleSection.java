@@ -58,7 +58,10 @@ record ArticleSection(ReportData report) {
         }
         return View.of("id", article.id())
                 .and("site", own.get(0).example().site())
-                .and("counts", NumberFormats.count(own.size(), "row") + ", " + NumberFormats.count(Findings.errors(own), "error"))
+                .and(
+                        "counts",
+                        NumberFormats.count(own.size(), "row") + ", "
+                                + NumberFormats.count(Findings.errors(own), "error"))
                 .and("paragraphs", paragraphs);
     }
 

@@ -32,8 +32,8 @@ record ChartSections(ReportData report) {
     Optional<View> kinds() {
         List<View> bars = new ArrayList<>();
         Map<String, Scores.PerKind> kinds = report.evaluation().scores().perKind();
-        kinds.forEach((kind, of) -> bars.add(
-                View.bar(kind, of.recall(), NumberFormats.percent(of.recall()) + " of " + NumberFormats.count(of.support()))));
+        kinds.forEach((kind, of) -> bars.add(View.bar(
+                kind, of.recall(), NumberFormats.percent(of.recall()) + " of " + NumberFormats.count(of.support()))));
         return bars.isEmpty() ? Optional.empty() : Optional.of(View.of("bars", bars));
     }
 
@@ -73,7 +73,8 @@ record ChartSections(ReportData report) {
                 .and(
                         "storyKept",
                         String.join(
-                                ", ", storyKept.stream().map(NumberFormats::percent).toList()))
+                                ", ",
+                                storyKept.stream().map(NumberFormats::percent).toList()))
                 .and("measure", curve.measure())
                 .and("folds", NumberFormats.count(curve.folds(), "fold"))
                 .and("conclusion", curve.conclusion());

@@ -132,8 +132,9 @@ final class Charts {
         }
         List<Double> places =
                 IntStream.range(0, points.size()).asDoubleStream().boxed().toList();
-        List<String> sizes =
-                points.stream().map(point -> NumberFormats.count(point.articles())).toList();
+        List<String> sizes = points.stream()
+                .map(point -> NumberFormats.count(point.articles()))
+                .toList();
         Plot plot = new Plot(
                 "Learning curve",
                 new Plot.Axis("training articles", -0.3, points.size() - 0.7, places, sizes),
@@ -153,6 +154,7 @@ final class Charts {
         Scores.Interval interval = scores.intervals().get(name);
         return interval == null || !interval.isKnown()
                 ? ""
-                : " (95% interval " + NumberFormats.score(interval.low()) + "–" + NumberFormats.score(interval.high()) + ")";
+                : " (95% interval " + NumberFormats.score(interval.low()) + "–" + NumberFormats.score(interval.high())
+                        + ")";
     }
 }

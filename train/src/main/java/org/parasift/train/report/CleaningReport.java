@@ -76,7 +76,12 @@ public final class CleaningReport {
         }
 
         List<String> row(String name) {
-            return List.of(name, NumberFormats.count(articles), NumberFormats.count(spans()), fraction(), NumberFormats.count(offTopic));
+            return List.of(
+                    name,
+                    NumberFormats.count(articles),
+                    NumberFormats.count(spans()),
+                    fraction(),
+                    NumberFormats.count(offTopic));
         }
     }
 
@@ -228,8 +233,8 @@ public final class CleaningReport {
         shown.put(OTHER, totals.spans() - shown.values().stream().reduce(0L, Long::sum));
         return shown.entrySet().stream()
                 .filter(row -> row.getValue() > 0)
-                .map(row ->
-                        View.bar(row.getKey(), (double) row.getValue() / totals.spans(), NumberFormats.count(row.getValue())))
+                .map(row -> View.bar(
+                        row.getKey(), (double) row.getValue() / totals.spans(), NumberFormats.count(row.getValue())))
                 .toList();
     }
 

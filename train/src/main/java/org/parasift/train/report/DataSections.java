@@ -58,7 +58,11 @@ record DataSections(ReportData report) {
             long all = counts.rows(decision);
             long spam = counts.spam(decision);
             if (decision != Decision.REVIEW || policy.review() < policy.drop() || all > 0) {
-                rows.add(List.of(decision.name(), NumberFormats.count(all), NumberFormats.count(spam), NumberFormats.count(all - spam)));
+                rows.add(List.of(
+                        decision.name(),
+                        NumberFormats.count(all),
+                        NumberFormats.count(spam),
+                        NumberFormats.count(all - spam)));
             }
         }
         return View.table(List.of("decision", "rows", "actual spam", "actual other"), rows);
@@ -105,6 +109,10 @@ record DataSections(ReportData report) {
                         .mapToDouble(Scores.PerLabel::f1)
                         .min()
                         .orElse(0);
-        return List.of(name, NumberFormats.score(scores.accuracy()), NumberFormats.score(scores.macroF1()), NumberFormats.score(last));
+        return List.of(
+                name,
+                NumberFormats.score(scores.accuracy()),
+                NumberFormats.score(scores.macroF1()),
+                NumberFormats.score(last));
     }
 }

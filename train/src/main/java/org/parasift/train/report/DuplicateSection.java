@@ -30,7 +30,8 @@ record DuplicateSection(ReportData report) {
         List<String> names = clusters.stream().map(DuplicateSection::names).toList();
         List<String> conflicts =
                 found.stream().map(DuplicateSection::contradiction).toList();
-        String clustered = NumberFormats.count(inside, report.noun()) + " in " + NumberFormats.count(clusters.size(), "cluster");
+        String clustered =
+                NumberFormats.count(inside, report.noun()) + " in " + NumberFormats.count(clusters.size(), "cluster");
         long copies = report.split().map(DuplicateSection::copies).orElse(0L);
         return View.of("clustered", inside == 0 ? "" : clustered)
                 .and("clusters", NumberFormats.first(CLUSTERS, names))
@@ -61,6 +62,7 @@ record DuplicateSection(ReportData report) {
 
     private static String names(List<Article> cluster) {
         return String.join(
-                ", ", NumberFormats.first(NAMES, cluster.stream().map(Article::id).toList()));
+                ", ",
+                NumberFormats.first(NAMES, cluster.stream().map(Article::id).toList()));
     }
 }

@@ -52,8 +52,9 @@ record FeatureSection(ReportData report) {
         List<View> bars = new ArrayList<>();
         List<String> labels = report.labels();
         for (Findings.Influence column : strongest) {
-            String side =
-                    labels.size() == 2 ? ", for " + labels.get(1) + " in " + NumberFormats.percent(column.positive()) : "";
+            String side = labels.size() == 2
+                    ? ", for " + labels.get(1) + " in " + NumberFormats.percent(column.positive())
+                    : "";
             double fraction = column.size() / strongest.get(0).size();
             bars.add(View.bar(Wording.ofFeature(column.column()), fraction, NumberFormats.score(column.size()) + side));
         }

@@ -114,7 +114,8 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
         }
         Scores.Interval interval = last.f1().interval();
         return last.units().enough() && interval.high() < LITTLE
-                ? change + " (at most " + NumberFormats.signed(interval.high()) + "): more data of this kind helps little."
+                ? change + " (at most " + NumberFormats.signed(interval.high())
+                        + "): more data of this kind helps little."
                 : change + ", which is not significant: it is unclear whether more data would help.";
     }
 

@@ -27,7 +27,9 @@ record SummarySection(ReportData report) {
         Optional<String> trainedOn = trainedOn();
         View view = baseline(trainedOn.isPresent());
         if (report.ofSpam()) {
-            view.and("recall", NumberFormats.percent(scores.label(ReportData.SPAM).recall()))
+            view.and(
+                            "recall",
+                            NumberFormats.percent(scores.label(ReportData.SPAM).recall()))
                     .and("lost", NumberFormats.percent(1 - scores.kept()));
         }
         return view.and("tiles", tiles(scores))

@@ -45,7 +45,8 @@ final class TemplateSection {
     }
 
     private static View row(Template template, long lines) {
-        String articles = NumberFormats.count(template.articles()) + " of " + NumberFormats.count(template.siteArticles());
+        String articles =
+                NumberFormats.count(template.articles()) + " of " + NumberFormats.count(template.siteArticles());
         String variation =
                 switch (template.match()) {
                     case WORDS -> "";

@@ -159,7 +159,8 @@ public final class OtherLanguageData {
         addArticles(NewsExamples.join(
                 file,
                 LabelTable.read(hashed(file)),
-                id -> Optional.ofNullable(sources.get(id)).map(text -> new Source(text, origin(id).site())),
+                id -> Optional.ofNullable(sources.get(id))
+                        .map(text -> new Source(text, origin(id).site())),
                 "the data file of that name"));
     }
 

@@ -96,7 +96,8 @@ public final class SelectedArticles {
                 file, table, id -> source(records.get(id), origins.get(id)), "the data file of that name");
         List<LanguageText> texts = new ArrayList<>();
         Example.byArticle(rows).forEach((id, own) -> {
-            String language = Objects.requireNonNull(origins.get(id)).path("language").asText();
+            String language =
+                    Objects.requireNonNull(origins.get(id)).path("language").asText();
             texts.add(new LanguageText(language.isEmpty() ? LanguageText.UNNAMED : language, false, own));
         });
         return texts;
@@ -108,6 +109,7 @@ public final class SelectedArticles {
         }
         // A web page has the text of its article in "body".
         String text = record.path(record.has("text") ? "text" : "body").asText();
-        return Optional.of(new Source(text, NewsExamples.domain(origin.path("site").asText())));
+        return Optional.of(
+                new Source(text, NewsExamples.domain(origin.path("site").asText())));
     }
 }

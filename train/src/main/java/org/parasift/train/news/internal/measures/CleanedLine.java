@@ -42,7 +42,11 @@ public record CleanedLine(Example row, Verdict verdict, boolean removed, int kep
 
     private static CleanedLine line(Example row, CleanedArticle cleaned) {
         int index = row.paragraph();
-        return new CleanedLine(row, cleaned.verdicts().get(index), cleaned.isRemoved(index), cleaned.text(index).length());
+        return new CleanedLine(
+                row,
+                cleaned.verdicts().get(index),
+                cleaned.isRemoved(index),
+                cleaned.text(index).length());
     }
 
     /** Predicts spam if the line was removed, with the model's probabilities. */

@@ -24,7 +24,10 @@ public final class RemovalCounts {
         RemovalCounts counts = new RemovalCounts();
         for (Prediction line : predictions) {
             Example row = line.example();
-            counts.add(NewsExamples.isSpam(row), line.label().equals(NewsExamples.SPAM), row.text().length());
+            counts.add(
+                    NewsExamples.isSpam(row),
+                    line.label().equals(NewsExamples.SPAM),
+                    row.text().length());
         }
         return counts;
     }
@@ -38,7 +41,11 @@ public final class RemovalCounts {
 
     /** Averages F1 over the sites that have spam, so that a site with many spam lines does not dominate. */
     public static double meanF1(List<RemovalCounts> sites) {
-        return sites.stream().filter(site -> site.spam() > 0).mapToDouble(RemovalCounts::f1).average().orElse(0);
+        return sites.stream()
+                .filter(site -> site.spam() > 0)
+                .mapToDouble(RemovalCounts::f1)
+                .average()
+                .orElse(0);
     }
 
     /** Sums counts, each multiplied by its weight. */

@@ -128,7 +128,8 @@ public final class AuxiliaryScores {
 
     /** Makes a line an article of its own, so that sampling it does not require tokenizing its whole page. */
     private Example alone(String text, boolean positive) {
-        return Example.ofText(Integer.toString(rows.size()), text, positive ? NewsExamples.SPAM : NewsExamples.ON_TOPIC, "");
+        return Example.ofText(
+                Integer.toString(rows.size()), text, positive ? NewsExamples.SPAM : NewsExamples.ON_TOPIC, "");
     }
 
     /** Fits a score on the rows added since the last call. */
