@@ -46,7 +46,13 @@ class ModelBenchmarksTest {
                 .containsExactlyInAnyOrder("parasift", "parasiftVerdicts", "parasiftColumns");
         assertThat(BenchmarkMethods.of(CleanBench.class)).containsExactly("parasift");
         assertThat(BenchmarkMethods.of(NetworkBench.class))
-                .containsExactlyInAnyOrder("tokenizer", "parasiftEncoder", "parasiftEmbeddings", "parasiftForwardPass");
+                .containsExactlyInAnyOrder(
+                        "parasift",
+                        "linearModel",
+                        "tokenizer",
+                        "parasiftEncoder",
+                        "parasiftEmbeddings",
+                        "parasiftForwardPass");
         assertThat(BenchmarkMethods.of(TreesBench.class))
                 .containsExactlyInAnyOrder("parasift", "completeTrees", "nodeByNode");
         assertThat(BenchmarkMethods.of(SaveBench.class)).containsExactlyInAnyOrder("parasift", "tribuo");
