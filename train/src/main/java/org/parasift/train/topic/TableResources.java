@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.parasift.features.VectorTable;
 
-/** Reads the files that accompany a built-in vector table. {@code docs/reference/vectors.md} describes their formats. */
+/** Reads the files that accompany a built-in vector table. {@code tools/vectors/README.md} describes their formats. */
 final class TableResources {
     private TableResources() {}
 
