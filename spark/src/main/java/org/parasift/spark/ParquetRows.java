@@ -23,6 +23,7 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.json.NestedFields;
+import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.MalformedDataException;
@@ -91,9 +92,10 @@ final class ParquetRows implements Serializable {
             Dataset<Row> table, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         MapPartitionsFunction<Row, Row> classify = rows -> {
             ClassifiedRows output = new ClassifiedRows(model, reports);
-            WrittenText texts = new WrittenText(recordOptions(), output.report.notices);
+            FieldMarkup markup = new FieldMarkup(options.markdown());
+            WrittenText texts = new WrittenText(recordOptions().withMarkup(markup), output.report.notices);
             NestedText nested = new NestedText(recordOptions());
-            return output.of(rows, row -> output.row(document(row, texts, nested), others(row)), () -> {});
+            return output.of(rows, row -> output.row(document(row, texts, markup, nested), others(row)), () -> {});
         };
         return table.mapPartitions(classify, Encoders.row(result));
     }
@@ -101,9 +103,10 @@ final class ParquetRows implements Serializable {
     /** Returns the rows that a mapper derives from the articles. */
     Dataset<Row> mapped(Dataset<Row> table, StructType schema, ArticleScan.Mapper mapper) {
         MapPartitionsFunction<Row, Row> map = rows -> {
-            WrittenText texts = new WrittenText(recordOptions(), new Notices());
+            FieldMarkup markup = new FieldMarkup(options.markdown());
+            WrittenText texts = new WrittenText(recordOptions().withMarkup(markup), new Notices());
             NestedText nested = new NestedText(recordOptions());
-            return mapper.rowsOfRecords(SliceReader.stream(rows).map(row -> document(row, texts, nested)));
+            return mapper.rowsOfRecords(SliceReader.stream(rows).map(row -> document(row, texts, markup, nested)));
         };
         return table.mapPartitions(map, Encoders.row(schema));
     }
@@ -158,7 +161,7 @@ final class ParquetRows implements Serializable {
         return file.replaceFirst("\\.parquet$", "");
     }
 
-    private Document document(Row row, WrittenText texts, NestedText nested) {
+    private Document document(Row row, WrittenText texts, FieldMarkup markup, NestedText nested) {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
         String where = file + ":" + line;
@@ -179,8 +182,12 @@ final class ParquetRows implements Serializable {
         Document.Origin origin = new Document.Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
                 .withRows(List.of(members(row, column, nested.path())), List.of());
         String text = texts.of(value, line);
-        origin = options.markdown() ? origin.withStructureIn(name, value, text) : origin.withPageIn(name, value);
-        return Document.of(name, text, options.whole() || options.wholeRecords(), where, origin);
+        Document.Origin marked = markup.takePage(name, value)
+                .map(origin::withPage)
+                .orElseGet(() -> options.markdown()
+                        ? origin.withStructureIn(name, value, text)
+                        : origin.withPageIn(name, value));
+        return Document.of(name, text, options.whole() || options.wholeRecords(), where, marked);
     }
 
     private List<JsonNode> json(Row row) {

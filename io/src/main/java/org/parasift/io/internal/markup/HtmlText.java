@@ -51,9 +51,7 @@ public final class HtmlText {
 
     /** Returns the text of a page or fragment. */
     public static String of(String html) {
-        return html.contains("articleBody")
-                ? page("", html).article().text()
-                : read(parse(html), new Visibility(html), false, false).text.text();
+        return new Source(html, false).text();
     }
 
     /** Returns the text of a page or fragment with its structure and metadata. */
@@ -71,30 +69,72 @@ public final class HtmlText {
 
     /** Reads a page as {@link #page(String, String, Consumer)} does, and records its outline in the same pass if asked. */
     public static Parsed parsePage(String id, String html, Consumer<String> notices, boolean outlined) {
-        Document page = parse(html);
-        DeclaredMetadata declared = new DeclaredMetadata(id);
-        page.filter((node, depth) -> {
-            if (node instanceof Element element) {
-                declared.visit(element);
+        return new Source(html, outlined).page(id, notices);
+    }
+
+    /** A parsed page, whose text can be read before its id is known. Not thread-safe. */
+    static final class Source {
+        final String html;
+        private final Document page;
+        private final boolean outlined;
+
+        /** The displayed text, or null if it has to be read. */
+        private @Nullable Lines displayed;
+
+        Source(String html, boolean outlined) {
+            this.html = html;
+            this.page = parse(html);
+            this.outlined = outlined;
+        }
+
+        String text() {
+            Lines lines = html.contains("articleBody") ? withDeclaredBody(declared(""), notice -> {}) : displayed();
+            return lines.text.text();
+        }
+
+        Parsed page(String id, Consumer<String> notices) {
+            DeclaredMetadata declared = declared(id);
+            Lines lines = withDeclaredBody(declared, notices);
+            String text = lines.text.text();
+            return new Parsed(
+                    lines.structure.build(
+                            id, text, declared.metadata(), declared.titles(), declared.description(), declared.body()),
+                    Optional.ofNullable(lines.outline).map(outline -> outline.build(text, declared.base())));
+        }
+
+        private DeclaredMetadata declared(String id) {
+            DeclaredMetadata declared = new DeclaredMetadata(id);
+            page.filter((node, depth) -> {
+                if (node instanceof Element element) {
+                    declared.visit(element);
+                }
+                return node.nameIs("svg") ? NodeFilter.FilterResult.SKIP_ENTIRELY : NodeFilter.FilterResult.CONTINUE;
+            });
+            return declared;
+        }
+
+        private Lines withDeclaredBody(DeclaredMetadata declared, Consumer<String> notices) {
+            Lines shown = displayed();
+            // Templates often escape HTML that is already escaped.
+            String plain = Parser.unescapeEntities(Parser.unescapeEntities(declared.body(), true), true);
+            PageData.Rest rest = new PageData(shown.text.text(), notices)
+                    .rest(page, hasTag(plain) ? ofFragment(plain) : plain, declared.headline());
+            if (rest.text().isEmpty()) {
+                return shown;
             }
-            return node.nameIs("svg") ? NodeFilter.FilterResult.SKIP_ENTIRELY : NodeFilter.FilterResult.CONTINUE;
-        });
-        Visibility visibility = new Visibility(html);
-        Lines lines = read(page, visibility, false, outlined);
-        String body = declared.body();
-        // Templates often escape HTML that is already escaped.
-        String plain = Parser.unescapeEntities(Parser.unescapeEntities(body, true), true);
-        PageData.Rest rest = new PageData(lines.text.text(), notices)
-                .rest(page, hasTag(plain) ? ofFragment(plain) : plain, declared.headline());
-        if (!rest.text().isEmpty()) {
-            lines = new Lines(visibility, false, outlined);
+            displayed = null; // another pass changes the state of its visibility
+            Lines lines = new Lines(shown.visibility, false, outlined);
             lines.rest = rest;
             page.filter(lines);
+            return lines;
         }
-        String text = lines.text.text();
-        return new Parsed(
-                lines.structure.build(id, text, declared.metadata(), declared.titles(), declared.description(), body),
-                Optional.ofNullable(lines.outline).map(outline -> outline.build(text, declared.base())));
+
+        private Lines displayed() {
+            if (displayed == null) {
+                displayed = read(page, new Visibility(html), false, outlined);
+            }
+            return displayed;
+        }
     }
 
     private static Document parse(String html) {

@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.train.io.DataReader;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.Decompression;
@@ -48,9 +49,11 @@ public final class DocumentReaders {
         // Decompressors and transcoders hold input of their own, so an empty pipe proves nothing about them.
         boolean direct = pipe && content instanceof LookAhead && !encoding.isTranscoded();
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
-        RecordOptions how = options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined());
-        Function<DataReader, Records> records =
-                reader -> new Records(reader.withBlankRows(options.blankRows()), name, partition, format, options);
+        FieldMarkup markup = new FieldMarkup(options.markdown());
+        RecordOptions how = options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined())
+                .withMarkup(markup);
+        Function<DataReader, Records> records = reader ->
+                new Records(reader.withBlankRows(options.blankRows()), markup, name, partition, format, options);
         return switch (format) {
             case TEXT, HTML, XML, MHTML, DOCX -> new FileArticles(in, source, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);

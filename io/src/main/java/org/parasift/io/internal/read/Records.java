@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.ArticleRows;
@@ -36,6 +37,7 @@ final class Records extends DocumentReader {
     private static final long HELD = Math.min(16L << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private final DataReader reader;
+    private final FieldMarkup markup;
     private ArticleRows articles;
     private final Format format;
     private boolean ended;
@@ -58,10 +60,17 @@ final class Records extends DocumentReader {
     private long position;
     private String lastArticle = "";
 
-    /** Wraps a reader of JSON or of a table in the given format. */
-    Records(DataReader reader, String name, Partition partition, Format format, ReadOptions options) {
+    /** Wraps a reader of JSON or of a table in the given format, which converts HTML with {@code markup}. */
+    Records(
+            DataReader reader,
+            FieldMarkup markup,
+            String name,
+            Partition partition,
+            Format format,
+            ReadOptions options) {
         super(reader, name, options, reader.notices());
         this.reader = reader;
+        this.markup = markup;
         this.articles = emptyArticles(options);
         this.format = format;
         boolean partitioned = format == Format.PARQUET || !partition.columns().isEmpty();
@@ -131,7 +140,9 @@ final class Records extends DocumentReader {
         if (options.wholeRecords() && !options.whole() && text.strip().lines().count() > 1) {
             notices.add("several lines classified as one text, as in training", where);
         }
-        Document.Origin marked = options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin;
+        Document.Origin marked = markup.takePage(id, origin.value())
+                .map(origin::withPage)
+                .orElseGet(() -> options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin);
         Document document = Document.of(id, text, options.whole() || options.wholeRecords(), where, marked);
         return document instanceof Document.Failed failure
                 ? new Document.Failed(
