@@ -127,6 +127,8 @@ class CrawlerRecordsTest {
         {'success': false, 'message': 'x', 'items': [{'title': 'T', 'text': 'A'}]}                     => A T
         code,message,data.content␊200,,A␊422,x,                                                        => A/error
         status,message␊500,A                                                                           => A
+        # A guessed field stays the text where it is empty and has rivals.
+        {'story_text': 'A'}␊{'story_text': '', 'alt_text': 'x'}                                        => A/
         # Neither the default field nor a reference is replaced.
         text,markdown␊,x                                                                               => ``
         body,content␊,video                                                                            => ``

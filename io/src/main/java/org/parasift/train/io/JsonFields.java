@@ -1,62 +1,33 @@
 package org.parasift.train.io;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonStreamContext;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.json.JsonTrees;
 
 /**
  * Finds the id, text and other fields in the JSON objects of one file. The text is in the requested field, or else in the one
  * that {@link TextField} chooses. The previous object's path is tried first. Not thread-safe.
  */
 final class JsonFields {
-    private static final int MAX_DEPTH = 100;
-
-    /** The parser's limit for objects and arrays, whether or not they lead to the text. */
-    private static final int MAX_NESTING = 1000;
-
     /** The number of distinct sets of member names that are cached. */
     private static final int MAX_FORMS = 1000;
-
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .maxNestingDepth(MAX_NESTING)
-                    .build())
-            .build();
 
     private final FieldNames names;
     private final String textName;
     private final String idName;
-    private List<String> otherText = List.of();
 
-    /** Whether {@link #otherText} is a second choice, which the next object may improve on. */
-    private boolean provisional;
-
-    /** Whether the last object has a text that is nearer than {@link #otherText}. */
-    private boolean outranked;
+    /** Where the last search found a text. */
+    private TextLocation location = TextLocation.NONE;
 
     private @Nullable String otherId;
     private boolean idSearched;
@@ -64,12 +35,6 @@ final class JsonFields {
     private final Map<List<String>, Map<Field, Integer>> known = new HashMap<>();
 
     private final UnusedFields unused;
-
-    /** The offset of each member of the last object that {@link UnusedFields} examines. */
-    private final Map<String, Integer> watched = new LinkedHashMap<>();
-
-    /** Whether the last object has its text in the requested field. */
-    private boolean requested;
 
     /** The last path that led to a text. */
     private String lastPath = "";
@@ -81,35 +46,114 @@ final class JsonFields {
         this.idName = names.name(Field.ID);
     }
 
-    /** The fields of an object. If the text is null, {@code wrong} gives the reason. */
-    record Found(@Nullable String id, @Nullable String text, int start, int end, String wrong) {
-        boolean isErrorResponse() {
-            return wrong.startsWith(TextField.ERROR);
+    /** Why an object has no text. */
+    enum Problem {
+        NONE,
+        ABSENT,
+        NULL,
+        OBJECT,
+        OTHER_TYPE,
+        ERROR_RESPONSE
+    }
+
+    /**
+     * The text of an object and the offsets of its source. The value is null if there is a problem.
+     *
+     * @param response describes an error response
+     */
+    record Text(@Nullable String value, int start, int end, Problem problem, String response) {
+        static Text of(String value, ParsedJson source) {
+            return new Text(value, source.start(), source.end(), Problem.NONE, "");
         }
 
-        Found withId(@Nullable String newId) {
-            return new Found(newId, text, start, end, wrong);
+        static Text lacking(Problem problem) {
+            return new Text(null, 0, 0, problem, "");
         }
     }
 
-    /** The names that lead to a text, or none; see {@link #provisional}. */
-    private record Location(List<String> path, boolean provisional) {}
+    /**
+     * The fields of an object.
+     *
+     * @param requested whether the text is in the requested field
+     * @param watched the members that {@link UnusedFields} examines
+     */
+    record Found(
+            ParsedJson object, @Nullable String id, Text content, boolean requested, Map<String, ParsedJson> watched) {
+        @Nullable
+        String text() {
+            return content.value;
+        }
 
-    /** The error for an object whose text is null. */
-    String nullText() {
-        return "field '" + textName + "' is null (expected the text)";
+        int start() {
+            return content.start;
+        }
+
+        int end() {
+            return content.end;
+        }
+
+        boolean has(Problem problem) {
+            return content.problem == problem;
+        }
     }
 
-    /** The error for an object without a text. */
-    String noText() {
-        return "no field '" + textName + "' (expected the text in it; see --text-field)";
+    /** Finds the id and text. Throws {@link MalformedDataException} if the input is not a JSON object. */
+    Found find(String json) {
+        ParsedJson object = ParsedJson.ofObject(json);
+        if (location.provisional()) {
+            location = new TextLocation(List.of(), true);
+        }
+        Members members = new Members(object);
+        Text text = members.text();
+        if (members.needSearch()) {
+            location = TextLocation.in(object.tree(), names);
+            members = location.path().isEmpty() ? members : new Members(object);
+            text = unlessError(object.tree(), members.text());
+            lastPath = text.value == null ? lastPath : otherText();
+        } else if (text.problem == Problem.OBJECT) {
+            location = insideTextField(object.tree());
+            members = new Members(object);
+            text = members.text();
+        }
+        if (members.id() == null && learnIdName(object)) {
+            members = new Members(object);
+        }
+        return new Found(object, members.id(), text, members.inRequestedField.value != null, members.watched);
+    }
+
+    /** Searches a text field that is an object, such as {@code {"value": "…", "language": "en"}}. */
+    private TextLocation insideTextField(JsonNode root) {
+        JsonNode alone = JsonNodeFactory.instance.objectNode().set(textName, root.get(textName));
+        List<String> path = TextLocation.in(alone, names).path();
+        return new TextLocation(path.size() > 1 ? path : List.of(), location.provisional());
+    }
+
+    /** Looks for an id under another name, in the first object that lacks one. Returns whether it found one. */
+    private boolean learnIdName(ParsedJson object) {
+        if (idSearched) {
+            return false;
+        }
+        idSearched = true;
+        List<String> top = JsonRows.names(object.tree());
+        int index = names.find(Field.ID, top);
+        otherId = index < 0 ? null : top.get(index);
+        return index >= 0;
     }
 
     /** Returns why an object has no text, which may be that the search stopped at the depth limit. */
-    String failure(String object, Found found) {
-        return found.wrong().equals(noText()) && depth(tree(object)) > MAX_DEPTH
-                ? "deeply nested objects (expected the text within " + MAX_DEPTH + " levels)"
-                : found.wrong();
+    String failure(Found found) {
+        String field = "field '" + textName + "'";
+        return switch (found.content.problem) {
+            case NONE -> "";
+            case ABSENT ->
+                depth(found.object.tree()) > TextLocation.MAX_DEPTH
+                        ? "deeply nested objects (expected the text within " + TextLocation.MAX_DEPTH + " levels)"
+                        : "no " + field + " (expected the text in it; see --text-field)";
+            case NULL -> field + " is null (expected the text)";
+            case OBJECT -> field + " is not a string (expected the text; in pandas, use to_json(orient=\"records\"))";
+            case OTHER_TYPE -> field + " is not a string (expected the text)";
+            case ERROR_RESPONSE -> found.content.response;
+        };
     }
 
     private static int depth(JsonNode node) {
@@ -120,65 +164,20 @@ final class JsonFields {
         return node.isObject() ? deepest + 1 : deepest;
     }
 
-    private String notAString(boolean object) {
-        String columns = object ? "; in pandas, use to_json(orient=\"records\")" : "";
-        return "field '" + textName + "' is not a string (expected the text" + columns + ")";
-    }
-
-    /** Returns whether the text is missing or null, which labelled data allows. */
-    boolean lacksText(Found found) {
-        return found.wrong().equals(nullText()) || found.wrong().equals(noText());
-    }
-
     /** The text's field name if it differs from the requested one, or an empty string. */
     String otherText() {
-        return String.join(".", otherText);
+        return String.join(".", location.path());
     }
 
-    /** The names that lead to the text of the last object, or none if it is in the requested field. */
-    List<String> otherPath() {
-        return requested ? List.of() : otherText;
-    }
-
-    /** Finds the id and text. Throws {@link MalformedDataException} if the input is not a JSON object. */
-    Found find(String object) {
-        if (provisional) {
-            otherText = List.of();
-        }
-        Found found = parse(object);
-        String text = found.text();
-        boolean remembered = !otherText.isEmpty() && !requested;
-        if (text == null ? found.wrong().isEmpty() : remembered && (outranked || TextField.isEmpty(text))) {
-            JsonNode root = tree(object);
-            Location location = locate(root);
-            otherText = location.path();
-            provisional = location.provisional();
-            found = otherText.isEmpty() ? found : parse(object);
-            found = unlessError(root, found);
-            lastPath = found.text() == null ? lastPath : otherText();
-        } else if (found.wrong().equals(notAString(true))) {
-            // The text field is an object such as {"value": "…", "language": "en"}.
-            List<String> path = locate(JsonNodeFactory.instance
-                            .objectNode()
-                            .set(textName, tree(object).get(textName)))
-                    .path();
-            otherText = path.size() > 1 ? path : List.of();
-            found = otherText.isEmpty() ? found : parse(object);
-        }
-        if (found.id() == null && !idSearched) {
-            idSearched = true;
-            List<String> top = JsonRows.names(tree(object));
-            int index = names.find(Field.ID, top);
-            otherId = index < 0 ? null : top.get(index);
-            found = index < 0 ? found : found.withId(parse(object).id());
-        }
-        return found.text() == null && found.wrong().isEmpty() ? new Found(found.id(), null, 0, 0, noText()) : found;
+    /** The names that lead to the text that was last found, or none if it is in the requested field. */
+    List<String> otherPath(Found found) {
+        return found.requested ? List.of() : location.path();
     }
 
     /** Fails the error response of a web service. Labelled records are never responses. */
-    private Found unlessError(JsonNode root, Found found) {
-        String text = found.text();
-        if (text == null || names.isNamed(Field.TEXT) || names.isWanted(Field.LABEL)) {
+    private Text unlessError(JsonNode root, Text found) {
+        String text = found.value;
+        if (text == null || location.path().isEmpty() || names.isNamed(Field.TEXT) || names.isWanted(Field.LABEL)) {
             return found;
         }
         List<String> members = JsonRows.names(root);
@@ -186,254 +185,122 @@ final class JsonFields {
             JsonNode value = root.path(members.get(i));
             return value.isContainerNode() && !value.isEmpty() ? value.toString() : value.asText();
         };
-        return TextField.error(otherText, text, members, values)
-                .map(error -> new Found(found.id(), null, 0, 0, error))
+        return TextField.error(location.path(), text, members, values)
+                .map(error -> new Text(null, 0, 0, Problem.ERROR_RESPONSE, error))
                 .orElse(found);
     }
 
     /** Returns an empty text if the text field, or an object around it, has no value; otherwise {@code missing}. */
-    Found blank(String object, Found missing) {
-        if (missing.isErrorResponse()) {
-            return missing;
-        }
-        try (JsonParser parser = parser(object)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.START_ARRAY) {
-                    parser.skipChildren();
-                } else if (token == JsonToken.FIELD_NAME && leadsToText(parser.getParsingContext())) {
-                    JsonToken value = parser.nextToken();
-                    int start = (int) parser.currentTokenLocation().getCharOffset();
-                    if (value == JsonToken.VALUE_NULL || (value == JsonToken.VALUE_NUMBER_FLOAT && parser.isNaN())) {
-                        return new Found(missing.id(), "", start, start + parser.getTextLength(), "");
-                    }
-                    if (value == JsonToken.START_ARRAY
-                            && JsonParagraphs.isEmpty(JsonTrees.mapper().readTree(parser))) {
-                        int end = (int) parser.currentLocation().getCharOffset();
-                        return new Found(missing.id(), "", start, end, "");
-                    }
-                    if (value != JsonToken.START_OBJECT) {
-                        break;
-                    }
+    Found blank(Found missing) {
+        ParsedJson value = missing.has(Problem.ERROR_RESPONSE) ? null : inPlaceOfText(missing.object, "", true);
+        return value != null && (value.isNullOrNaN() || (value.isArray() && JsonParagraphs.isEmpty(value.tree())))
+                ? new Found(missing.object, missing.id, Text.of("", value), missing.requested, missing.watched)
+                : missing;
+    }
+
+    /** Returns the first value on the way to a text that is not an object; {@code known} says that the prefix has only text names. */
+    private @Nullable ParsedJson inPlaceOfText(ParsedJson object, String prefix, boolean known) {
+        for (ParsedJson.Member member : object.members()) {
+            String path = prefix + member.name() + ".";
+            boolean stillKnown = known && names.isTextName(member.name());
+            if (stillKnown || (textName + ".").startsWith(path) || (lastPath + ".").startsWith(path)) {
+                ParsedJson value =
+                        member.value().isObject() ? inPlaceOfText(member.value(), path, stillKnown) : member.value();
+                if (value != null) {
+                    return value;
                 }
             }
-            return missing;
-        } catch (IOException e) {
-            throw broken(e);
         }
+        return null;
     }
 
-    private boolean leadsToText(JsonStreamContext member) {
-        String path = "";
-        boolean known = true;
-        for (JsonStreamContext level = member; !level.inRoot(); level = level.getParent()) {
-            path = level.getCurrentName() + "." + path;
-            known &= names.isTextName(level.getCurrentName());
-        }
-        return known || (textName + ".").startsWith(path) || (lastPath + ".").startsWith(path);
+    /** Compares the fields of an object with its other members; see {@link UnusedFields}. */
+    void check(Found found, Map<Field, String> values, long line) {
+        UnaryOperator<String> text = name -> JsonParagraphs.ofText(
+                Objects.requireNonNull(found.watched.get(name)).tree());
+        unused.check(values, otherNames, found.watched.keySet(), text, line);
     }
 
-    /** Compares the fields of the last object with its other members; see {@link UnusedFields}. */
-    void check(String object, Map<Field, String> values, long line) {
-        UnaryOperator<String> text =
-                name -> JsonParagraphs.ofText(tree(object.substring(watched.getOrDefault(name, 0))));
-        unused.check(values, otherNames, watched.keySet(), text, line);
-    }
-
-    private Found parse(String object) {
-        if (!object.startsWith("{")) {
-            throw new MalformedDataException(
-                    0, "not a JSON object", "{…} or an array of objects, not " + MalformedDataException.quote(object));
-        }
-        try (JsonParser parser = parser(object)) {
-            parser.nextToken();
-            watched.clear();
-            outranked = false;
-            Members members = new Members();
-            members.read(parser, 0);
-            if (parser.nextToken() != null) {
-                throw new MalformedDataException(0, "extra text after the JSON object", "one object per line");
-            }
-            requested = members.asked != null;
-            return members.found();
-        } catch (IOException e) {
-            throw broken(e);
-        }
-    }
-
-    static MalformedDataException broken(IOException e) {
-        MalformedDataException broken =
-                e instanceof StreamConstraintsException limit ? beyondLimit(limit) : syntaxError(e);
-        broken.initCause(e);
-        return broken;
-    }
-
-    /** Jackson gives no position for an exceeded limit, and names the limit only in its message. */
-    private static MalformedDataException beyondLimit(StreamConstraintsException e) {
-        String message = e.getOriginalMessage();
-        if (message.contains("nesting depth")) {
-            return new MalformedDataException(0, "deeply nested JSON", "at most " + MAX_NESTING + " levels");
-        }
-        if (message.startsWith("Name")) {
-            return new MalformedDataException(
-                    0,
-                    "a very long field name",
-                    "at most " + StreamReadConstraints.DEFAULT_MAX_NAME_LEN + " characters");
-        }
-        return new MalformedDataException(
-                0, "a very long number", "at most " + StreamReadConstraints.DEFAULT_MAX_NUM_LEN + " digits");
-    }
-
-    private static MalformedDataException syntaxError(IOException e) {
-        long column = 0;
-        String message = String.valueOf(e.getMessage());
-        if (e instanceof JsonProcessingException json) {
-            column = json.getLocation() == null ? 0 : json.getLocation().getColumnNr();
-            message = json.getOriginalMessage().split(" \\(start marker at ", 2)[0];
-        }
-        boolean python = message.contains("(code 39)");
-        String expected = python ? "double quotes, as Python's json.dumps writes them" : "a JSON object";
-        return new MalformedDataException(0, "broken JSON at column " + column + ": " + message, expected);
-    }
-
-    /** The relevant members of an object, collected while parsing it. */
+    /** What an object has in the requested fields and at the current {@link #location}. */
     private final class Members {
+        private final List<String> path = location.path();
+        private final Map<String, ParsedJson> watched = new LinkedHashMap<>();
+        private Text inRequestedField = Text.lacking(Problem.ABSENT);
+        private Text atPath = Text.lacking(Problem.ABSENT);
         private @Nullable String id;
         private @Nullable String innerId;
-        private @Nullable Found asked;
-        private @Nullable Found other;
-        private String wrong = "";
 
-        void read(JsonParser parser, int depth) throws IOException {
-            while (parser.nextToken() != JsonToken.END_OBJECT) {
-                String field = parser.currentName();
-                JsonToken value = parser.nextToken();
-                outranked |= depth + 1 < otherText.size()
-                        && !field.equals(otherText.get(depth))
-                        && value != JsonToken.VALUE_NULL
-                        && TextField.isName(field)
-                        && !TextField.isMessage(field);
-                boolean inside =
-                        value == JsonToken.START_OBJECT && otherText.size() > 1 && field.equals(otherText.get(0));
-                if (depth == 0 && field.equals(textName) && !inside) {
-                    asked = text(parser, value, true);
-                    wrong = asked != null
-                            ? ""
-                            : value == JsonToken.VALUE_NULL ? nullText() : notAString(value == JsonToken.START_OBJECT);
-                } else if (depth < otherText.size() && field.equals(otherText.get(depth))) {
-                    if (value == JsonToken.START_OBJECT && depth + 1 < otherText.size()) {
-                        read(parser, depth + 1);
-                    } else if (depth + 1 == otherText.size()) {
-                        other = text(parser, value, false);
-                    }
-                } else if (depth == 0
-                        && (value == JsonToken.VALUE_STRING || value == JsonToken.START_ARRAY)
-                        && !field.equals(idName)
-                        && !field.equals(otherId)
-                        && unused.matters(field)) {
-                    watched.put(field, (int) parser.currentTokenLocation().getCharOffset());
-                } else if (value.isScalarValue() && value != JsonToken.VALUE_NULL) {
-                    if (depth == 0 && (field.equals(idName) || (id == null && field.equals(otherId)))) {
-                        id = parser.getText();
-                    } else if (depth > 0 && field.equals(idName)) {
-                        innerId = parser.getText();
-                    }
+        /** Whether a text is nearer than the one at the path. */
+        private boolean outranked;
+
+        Members(ParsedJson object) {
+            read(object, 0);
+        }
+
+        Text text() {
+            return inRequestedField.problem == Problem.ABSENT ? atPath : inRequestedField;
+        }
+
+        @Nullable
+        String id() {
+            return id != null ? id : innerId;
+        }
+
+        /** Returns whether the text may be somewhere else. */
+        boolean needSearch() {
+            return inRequestedField.problem == Problem.ABSENT
+                    && (atPath.value == null || outranked || TextField.isEmpty(atPath.value));
+        }
+
+        private void read(ParsedJson object, int depth) {
+            boolean pathContinues = depth + 1 < path.size();
+            for (ParsedJson.Member member : object.members()) {
+                String name = member.name();
+                ParsedJson value = member.value();
+                boolean onPath = depth < path.size() && name.equals(path.get(depth));
+                outranked |= pathContinues
+                        && !onPath
+                        && !value.isNull()
+                        && TextField.isName(name)
+                        && !TextField.isMessage(name);
+                if (onPath && pathContinues && value.isObject()) {
+                    read(value, depth + 1);
+                } else if (depth == 0 && name.equals(textName)) {
+                    Problem otherwise =
+                            value.isNull() ? Problem.NULL : value.isObject() ? Problem.OBJECT : Problem.OTHER_TYPE;
+                    inRequestedField = textIn(value, JsonParagraphs::ofText, otherwise);
+                } else if (!onPath) {
+                    readOther(name, value, depth);
+                } else if (!pathContinues) {
+                    atPath = textIn(value, parts -> JsonParagraphs.of(name, parts), Problem.ABSENT);
                 }
-                parser.skipChildren();
             }
         }
 
-        /** Reads a string or an array of text parts, or returns null for any other value. */
-        private @Nullable Found text(JsonParser parser, JsonToken value, boolean requested) throws IOException {
-            int start = (int) parser.currentTokenLocation().getCharOffset();
-            String text = parser.getText();
-            if (value.isStructStart()) {
-                String name = String.valueOf(parser.currentName());
-                JsonNode parts = JsonTrees.mapper().readTree(parser);
-                text = requested ? JsonParagraphs.ofText(parts) : JsonParagraphs.of(name, parts);
+        private void readOther(String name, ParsedJson value, int depth) {
+            if (depth > 0) {
+                innerId = value.isScalar() && name.equals(idName) ? value.scalar() : innerId;
+            } else if (name.equals(idName) || name.equals(otherId)) {
+                id = value.isScalar() && (id == null || name.equals(idName)) ? value.scalar() : id;
+            } else if ((value.isString() || value.isArray()) && unused.matters(name)) {
+                watched.put(name, value);
             }
-            int end = (int) parser.currentLocation().getCharOffset();
-            boolean isText = value == JsonToken.VALUE_STRING || (value.isStructStart() && !text.isEmpty());
-            return isText ? new Found(null, text, start, end, "") : null;
-        }
-
-        Found found() {
-            Found text = asked != null ? asked : wrong.isEmpty() ? other : null;
-            String name = id != null ? id : innerId;
-            return text == null
-                    ? new Found(name, null, 0, 0, wrong)
-                    : new Found(name, text.text(), text.start(), text.end(), "");
         }
     }
 
-    private Location locate(JsonNode root) {
-        List<List<String>> paths = new ArrayList<>();
-        Map<List<String>, JsonNode> objects = Map.of(List.of(), root);
-        boolean named = names.isNamed(Field.TEXT);
-        for (int depth = 1; depth <= MAX_DEPTH && !objects.isEmpty(); depth++) {
-            List<List<String>> level = new ArrayList<>();
-            objects = descend(objects, level);
-            int index = named ? names.findNamedText(level) : -1;
-            if (index >= 0) {
-                return new Location(level.get(index), false);
-            }
-            paths.addAll(level);
+    /** Reads a string, or joins a text that is stored in parts. */
+    private static Text textIn(ParsedJson value, Function<JsonNode, String> join, Problem otherwise) {
+        if (value.isString()) {
+            return Text.of(value.scalar(), value);
         }
-        if (named) {
-            return new Location(List.of(), false);
-        }
-        TextField field = new TextField(paths);
-        int index = field.choose(i -> {
-            JsonNode value = at(root, paths.get(i));
-            return value.isTextual() ? value.asText() : JsonParagraphs.ofText(value);
-        });
-        if (index < 0) {
-            return new Location(blocks(root), false);
-        }
-        String name = TextField.telling(paths.get(index));
-        boolean rivalled = !TextField.isKnown(name) && field.choices().size() > 1;
-        return new Location(
-                paths.get(index),
-                index != field.first() || rivalled || TextField.isFormat(name) || TextField.isMessage(name));
-    }
-
-    /** Returns the value that these names lead to, or a missing node. */
-    static JsonNode at(JsonNode root, List<String> path) {
-        JsonNode node = root;
-        for (String name : path) {
-            node = node.path(name);
-        }
-        return node;
-    }
-
-    /** Finds the only member whose elements are typed as paragraphs, whatever its name. */
-    private static List<String> blocks(JsonNode root) {
-        boolean titled = root.has("title") || root.has("headline");
-        List<String> found = JsonRows.names(root).stream()
-                .filter(name -> JsonParagraphs.isBlocks(root.path(name), titled))
-                .toList();
-        return found.size() == 1 ? found : List.of();
-    }
-
-    /** Adds the paths of the texts in these objects to {@code texts}, and returns the objects one level down. */
-    private static Map<List<String>, JsonNode> descend(Map<List<String>, JsonNode> objects, List<List<String>> texts) {
-        Map<List<String>, JsonNode> below = new LinkedHashMap<>();
-        objects.forEach((path, object) -> object.properties().forEach(field -> {
-            List<String> deeper = new ArrayList<>(path);
-            deeper.add(field.getKey());
-            if (isText(field.getKey(), field.getValue()) && !isPlace(field.getKey(), object)) {
-                texts.add(deeper);
-            }
-            if (field.getValue().isObject()) {
-                below.put(deeper, field.getValue());
-            }
-        }));
-        return below;
+        String joined = join.apply(value.tree());
+        return joined.isEmpty() ? Text.lacking(otherwise) : Text.of(joined, value);
     }
 
     /** Returns whether an object has at least one text outside arrays of objects. */
     boolean hasText(JsonNode object) {
         try {
-            return !locate(object).path().isEmpty();
+            return !TextLocation.in(object, names).path().isEmpty();
         } catch (MalformedDataException several) {
             return true;
         }
@@ -444,69 +311,32 @@ final class JsonFields {
         return name.equals(textName)
                 || plain.equals(Field.TEXT.usual())
                 || Field.TEXT.others().contains(plain)
-                || (TextField.isFormat(name) && otherText.stream().anyMatch(TextField::isFormat))
-                || (!otherText.isEmpty()
-                        && name.equals(otherText.get(otherText.size() - 1))
+                || (TextField.isFormat(name) && location.path().stream().anyMatch(TextField::isFormat))
+                || (!location.path().isEmpty()
+                        && name.equals(location.path().get(location.path().size() - 1))
                         && !TextField.VALUES.contains(name));
     }
 
     /** Returns the path of the text that {@link #find} found in this object. */
     List<String> path(JsonNode object) {
-        return object.has(textName) ? List.of(textName) : otherText;
+        return object.has(textName) ? List.of(textName) : location.path();
     }
 
     /** Discards the remembered path, which belonged to a wrapper. */
     void forget() {
-        otherText = List.of();
+        location = new TextLocation(List.of(), location.provisional());
         lastPath = "";
         idSearched = false;
     }
 
-    private static boolean isText(String name, JsonNode value) {
-        return value.isTextual() || !JsonParagraphs.of(name, value).isEmpty();
-    }
-
-    /** Returns whether a field identifies the article or paragraph, and so cannot hold the text. */
-    private static boolean isPlace(String name, JsonNode object) {
-        List<String> place = List.of(Field.ARTICLE.usual(), Field.PARAGRAPH.usual());
-        return place.contains(name) && place.stream().allMatch(object::has);
-    }
-
-    static JsonParser parser(String json) throws IOException {
-        return JSON.createParser(json);
-    }
-
-    static JsonNode tree(String object) {
-        try (JsonParser parser = parser(object)) {
-            parser.nextToken();
-            return JsonTrees.read(parser, () -> JsonTrees.mapper().reader());
-        } catch (IOException e) {
-            throw broken(e);
-        }
-    }
-
-    /** Like {@link #tree}, but numbers keep their digits when the tree is written again. */
-    static JsonNode exactTree(String object) {
-        try (JsonParser parser = parser(object)) {
-            parser.nextToken();
-            return JsonTrees.read(parser, () -> JsonTrees.mapper()
-                    .reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES));
-        } catch (IOException e) {
-            throw broken(e);
-        } catch (NumberFormatException e) {
-            return tree(object); // an exponent that only a double accepts, as infinity
-        }
-    }
-
     /** Collects the requested fields other than the text, from the top level, the text's object or the metadata. */
-    Map<Field, String> others(String object) {
+    Map<Field, String> others(Found found) {
         Map<Field, String> values = new EnumMap<>(Field.class);
-        JsonNode root = tree(object);
+        JsonNode root = found.object.tree();
         add(root.path("metadata"), values);
         add(root.path("meta"), values);
-        if (otherText.size() > 1) {
-            add(at(root, otherText.subList(0, otherText.size() - 1)), values);
+        if (location.path().size() > 1) {
+            add(TextLocation.at(root, location.path().subList(0, location.path().size() - 1)), values);
         }
         add(root, values);
         return values;

@@ -41,13 +41,13 @@ record JsonNesting(JsonFields fields) {
 
     Contents contents(String wrapper) {
         Contents contents = new Contents(new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new ArrayList<>());
-        try (JsonParser parser = JsonFields.parser(wrapper)) {
+        try (JsonParser parser = JsonSyntax.parser(wrapper)) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 member(parser, contents);
             }
         } catch (IOException e) {
-            throw JsonFields.broken(e);
+            throw JsonSyntax.broken(e);
         }
         return contents;
     }

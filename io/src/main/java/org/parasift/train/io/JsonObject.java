@@ -43,19 +43,19 @@ public record JsonObject(
 
     /** {@return the parsed object} */
     public JsonNode tree() {
-        return JsonFields.tree(line);
+        return JsonSyntax.tree(line);
     }
 
     /** {@return the parsed object, with null in place of a long text, which is faster than {@link #tree()}} */
     public JsonNode metadata() {
         return end - start < LONG_TEXT
                 ? tree()
-                : JsonFields.tree(line.substring(0, start) + "null" + line.substring(end));
+                : JsonSyntax.tree(line.substring(0, start) + "null" + line.substring(end));
     }
 
     /** {@return the member names that lead to the text} */
     public List<String> path() {
-        try (JsonParser parser = JsonFields.parser(line)) {
+        try (JsonParser parser = JsonSyntax.parser(line)) {
             List<String> path = new ArrayList<>();
             while (parser.nextToken() != null && parser.currentTokenLocation().getCharOffset() < start) {
                 path.clear();
@@ -66,7 +66,7 @@ public record JsonObject(
             }
             return path;
         } catch (IOException e) {
-            throw JsonFields.broken(e);
+            throw JsonSyntax.broken(e);
         }
     }
 

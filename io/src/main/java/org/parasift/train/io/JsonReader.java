@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.train.io.JsonFields.Problem;
 
 /**
  * Reads JSON objects, whether one per line, pretty-printed, or nested in arrays and wrappers. A broken line becomes a
@@ -102,7 +103,7 @@ public final class JsonReader extends DataReader {
         boolean oneLine = text.indexOf('\n') < 0 && text.indexOf('\r') < 0;
         String line = oneLine ? text : text.replace('\n', ' ').replace('\r', ' ');
         if (mayHoldSeveral && line.startsWith("{") && !objects.isInArray()) {
-            together.addAll(JsonRows.of(JsonFields.exactTree(line), options.fields()));
+            together.addAll(JsonRows.of(JsonSyntax.exactTree(line), options.fields()));
         }
         mayHoldSeveral = !together.isEmpty();
         if (mayHoldSeveral) {
@@ -121,17 +122,23 @@ public final class JsonReader extends DataReader {
             throw e;
         }
         boolean wrapper = found.text() == null
-                ? found.wrong().equals(fields.noText()) || (found.isErrorResponse() && isIncidental(line, ""))
-                : isIncidental(line, found.text());
-        return wrapper && unwrap(line, found.text() == null) ? null : record(line, found, text);
+                ? found.has(Problem.ABSENT) || (found.has(Problem.ERROR_RESPONSE) && isIncidental(line, found, ""))
+                : isIncidental(line, found, found.text());
+        return wrapper
+                        && unwrap(
+                                line,
+                                found.text() == null
+                                        && isEmptyPage(found.object().tree()))
+                ? null
+                : record(line, found, text);
     }
 
     /** Returns whether a text belongs to a wrapper, like {@code message} or {@code query.text}, or to one of its articles. */
-    private boolean isIncidental(String line, String text) {
+    private boolean isIncidental(String line, JsonFields.Found found, String text) {
         if ((hasText && arrays.isEmpty()) || line.indexOf('{', 1) < 0) {
             return false;
         }
-        JsonNode object = JsonFields.tree(line);
+        JsonNode object = found.object().tree();
         List<String> path = fields.path(object);
         boolean nested = path.size() > 1 && !options.fields().isNamed(Field.TEXT) && !JsonNesting.hasTitle(object);
         boolean brief = text.length() < JsonNesting.ARTICLE_CHARS;
@@ -147,25 +154,21 @@ public final class JsonReader extends DataReader {
 
     /** Creates the record of an object; {@code original} is its source, including line breaks. */
     private DataRecord record(String line, JsonFields.Found located, String original) {
-        // An empty string stands in for the text, which need not be parsed again.
-        reportNested(
-                located.text() == null
-                        ? line
-                        : line.substring(0, located.start()) + "\"\"" + line.substring(located.end()));
-        JsonFields.Found found = located.text() == null && blankTexts ? fields.blank(line, located) : located;
+        reportNested(line, located);
+        JsonFields.Found found = located.text() == null && blankTexts ? fields.blank(located) : located;
         if (found.text() == null) {
-            if (labelled && fields.lacksText(found)) {
+            if (labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))) {
                 objects.takeBetween();
-                Map<Field, String> values = fields.others(line);
+                Map<Field, String> values = fields.others(found);
                 articles.see(fields.otherNames(), values, objects.line());
                 return new DataRecord(objects.line(), number(), values, "", Optional.empty(), "");
             }
-            return failed(fields.failure(line, found), found.id());
+            return failed(fields.failure(found), found.id());
         }
         tell(Field.TEXT, fields.otherText());
         boolean idElsewhere = found.id() == null && fields.otherNames().containsKey(Field.ID);
         boolean others = labelled || !hasText || articles.inArticles() || idElsewhere;
-        Map<Field, String> values = others ? fields.others(line) : new EnumMap<>(Field.class);
+        Map<Field, String> values = others ? fields.others(found) : new EnumMap<>(Field.class);
         values.put(Field.TEXT, texts.of(found.text(), objects.line()));
         if (found.id() != null) {
             values.put(Field.ID, found.id());
@@ -173,7 +176,7 @@ public final class JsonReader extends DataReader {
         articles.see(fields.otherNames(), values, objects.line());
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
-        fields.check(line, values, objects.line());
+        fields.check(found, values, objects.line());
         Optional<JsonObject> json = isPart ? Optional.empty() : Optional.of(json(line, found, original));
         if (isPart || articles.inArticles()) {
             JsonObject object = new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of());
@@ -210,12 +213,12 @@ public final class JsonReader extends DataReader {
     }
 
     /** Continues with the articles inside the current object. Returns false if it is not a wrapper. */
-    private boolean unwrap(String line, boolean mayBeEmpty) {
+    private boolean unwrap(String line, boolean isEmptyPage) {
         if (hasText && arrays.isEmpty() && !objects.isInArray()) {
             return false; // a line of JSONL that lacks its text
         }
         JsonNesting.Contents contents = nesting.contents(line);
-        if (contents.starts().isEmpty() && !(mayBeEmpty && isEmptyPage(JsonFields.tree(line)))) {
+        if (contents.starts().isEmpty() && !isEmptyPage) {
             return false;
         }
         if (!labelled && !contents.values().isEmpty()) {
@@ -258,9 +261,11 @@ public final class JsonReader extends DataReader {
     }
 
     /** Reports the articles inside a record, which are not read. */
-    private void reportNested(String line) {
-        if (line.indexOf('{', 1) >= 0) {
-            JsonNode object = JsonFields.tree(line);
+    private void reportNested(String line, JsonFields.Found found) {
+        boolean hasBraceOutsideText =
+                line.lastIndexOf('{', found.start() - 1) > 0 || line.indexOf('{', Math.max(1, found.end())) >= 0;
+        if (hasBraceOutsideText) {
+            JsonNode object = found.object().tree();
             nesting.unread(object, fields.path(object)).forEach(this::reportUnread);
             nesting.others(object, fields.path(object))
                     .forEach(other -> notices.skip("a text nested in another record", "; see --text-field", where()));

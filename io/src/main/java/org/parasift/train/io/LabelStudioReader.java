@@ -51,7 +51,7 @@ final class LabelStudioReader extends DataReader {
         if (!head.contains("\"from_name\"")) {
             return false;
         }
-        try (JsonParser parser = JsonFields.parser(head)) {
+        try (JsonParser parser = JsonSyntax.parser(head)) {
             if (parser.nextToken() == JsonToken.START_ARRAY) {
                 parser.nextToken();
             }
@@ -77,7 +77,7 @@ final class LabelStudioReader extends DataReader {
         }
         JsonNode task;
         try {
-            task = JsonFields.tree(decode(tasks.end(), window.offset(window.start()), tasks.line()));
+            task = JsonSyntax.tree(decode(tasks.end(), window.offset(window.start()), tasks.line()));
         } catch (MalformedDataException e) {
             return record(Map.of(), String.valueOf(e.getMessage()));
         }

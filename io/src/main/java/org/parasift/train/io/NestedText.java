@@ -18,6 +18,7 @@ public final class NestedText {
     private final JsonFields fields;
     private final FieldNames names;
     private final Map<List<String>, Optional<TextField>> choices = new HashMap<>();
+    private List<String> path = List.of();
 
     /**
      * What a row contains.
@@ -88,7 +89,7 @@ public final class NestedText {
 
     /** {@return the names that lead to the text that {@link #find} last found, unless that is the requested column} */
     public List<String> path() {
-        return fields.otherPath();
+        return path;
     }
 
     /** Searches a row, which has one value per column. A map is a list of objects with a key and a value. */
@@ -96,11 +97,10 @@ public final class NestedText {
         try {
             String object = JsonLiterals.ofRow(columns, values);
             JsonFields.Found located = fields.find(object);
-            JsonFields.Found found = located.text() == null ? fields.blank(object, located) : located;
+            path = fields.otherPath(located);
+            JsonFields.Found found = located.text() == null ? fields.blank(located) : located;
             Optional<String> id = Optional.ofNullable(found.id()).filter(own -> !own.isBlank());
-            return found.text() == null
-                    ? new Found(id, "", fields.failure(object, found))
-                    : new Found(id, found.text(), "");
+            return found.text() == null ? new Found(id, "", fields.failure(found)) : new Found(id, found.text(), "");
         } catch (MalformedDataException e) {
             return new Found(Optional.empty(), "", String.valueOf(e.getMessage()));
         } catch (IOException e) {

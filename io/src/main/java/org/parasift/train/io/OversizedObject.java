@@ -18,7 +18,7 @@ final class OversizedObject {
     static @Nullable String id(String head, FieldNames fields) {
         List<String> names = new ArrayList<>();
         List<String> values = new ArrayList<>();
-        try (JsonParser parser = JsonFields.parser(head)) {
+        try (JsonParser parser = JsonSyntax.parser(head)) {
             parser.nextToken();
             for (JsonToken token = parser.nextToken(); token == JsonToken.FIELD_NAME; ) {
                 String name = parser.currentName();

@@ -104,7 +104,7 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         List<String> cells = new ArrayList<>();
         List<String> literals = new ArrayList<>();
         int text = -1;
-        try (JsonParser parser = JsonFields.parser(object.line())) {
+        try (JsonParser parser = JsonSyntax.parser(object.line())) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 names.add(parser.currentName());

@@ -32,9 +32,6 @@ final class TextField {
     static final Set<String> VALUES =
             Set.of("rendered", "value", "#text", "_text", "$t", "__cdata", "$", "blocks", "sections");
 
-    /** The start of the reason that {@link #error} gives. */
-    static final String ERROR = "an error response";
-
     /** The formats in which crawlers deliver a page, the most complete first. */
     private static final List<String> FORMATS = List.of(
             "markdown", "rawmarkdown", "pagecontent", "markdownwithcitations", "fitmarkdown", "rawhtml", "cleanedhtml");
@@ -266,7 +263,7 @@ final class TextField {
         boolean failed = IntStream.range(0, names.size())
                 .filter(i -> !isEmpty(values.apply(i)))
                 .anyMatch(i -> reportsFailure(Field.plain(names.get(i)), values.apply(i)));
-        String reason = ERROR + " (expected an article, not " + quote(text) + "; --text-field "
+        String reason = "an error response (expected an article, not " + quote(text) + "; --text-field "
                 + quote(String.join(".", path)) + " reads it as one)";
         return failed ? Optional.of(reason) : Optional.empty();
     }

@@ -4,7 +4,8 @@
  *
  * <p>Delimited text, sheets and Parquet share {@code HeaderSearch} and {@code TableColumns}. Parquet rows with a nested
  * text go through the JSON reader. {@code TextField} chooses the text in all formats. {@code ColumnNumbers} decides whether a
- * table has no header, and {@code FirstRows} then finds its separator.
+ * table has no header, and {@code FirstRows} then finds its separator. A JSON record becomes a {@code ParsedJson}, in which
+ * {@code JsonFields} looks up the fields, and {@code TextLocation} searches for a text that is not where it was before.
  *
  * <p>{@link org.parasift.train.io.Field} lists the recognized column names. {@link org.parasift.train.io.Decompression},
  * {@link org.parasift.train.io.EncodedInput} and {@link org.parasift.train.io.TextDecoder} turn bytes into text. Output goes

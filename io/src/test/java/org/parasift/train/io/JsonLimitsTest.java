@@ -14,7 +14,7 @@ class JsonLimitsTest {
     }
 
     private static void assertRejected(String value, String message) {
-        assertThatThrownBy(() -> JsonFields.tree("{\"value\":" + value + "}"))
+        assertThatThrownBy(() -> JsonSyntax.tree("{\"value\":" + value + "}"))
                 .isInstanceOf(MalformedDataException.class)
                 .hasMessage(message);
     }
