@@ -1,6 +1,5 @@
 package org.parasift.classify.internal.markup;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -63,8 +62,22 @@ public final class LostArticles {
 
     /** Returns the length of a block, or 0 if it is not prose. */
     private static int proseBytes(PageTree.Block block) {
-        int bytes = block.link() < 0.5 ? block.text().getBytes(StandardCharsets.UTF_8).length : 0;
+        // Most blocks are too short even at three bytes per char.
+        boolean mayBeProse = block.link() < 0.5 && 3L * block.text().length() >= MIN_PARAGRAPH_BYTES;
+        int bytes = mayBeProse ? utf8Length(block.text()) : 0;
         return bytes < MIN_PARAGRAPH_BYTES ? 0 : bytes;
+    }
+
+    /** Counts an unpaired surrogate as the one byte that replaces it. */
+    private static int utf8Length(String text) {
+        int bytes = text.length();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c >= 0x80 && (!Character.isSurrogate(c) || text.codePointAt(i) != c)) {
+                bytes += c < 0x800 ? 1 : 2;
+            }
+        }
+        return bytes;
     }
 
     /** Returns the runs that lose as much text as a short article has. */
