@@ -27,13 +27,15 @@ final class TokenHash {
 
     /** Hashes a range of characters, which need not be folded. */
     static long of(char[] chars, int start, int end) {
+        char[] fold = Characters.FOLD;
         int all = 0;
-        for (int i = start; i < end; ) {
-            int folded = foldedAt(chars, i, end);
-            all |= folded;
-            i += Character.charCount(folded);
+        for (int i = start; i < end; i++) {
+            if (Character.isSurrogate(chars[i])) {
+                return wide(chars, start, end);
+            }
+            all |= fold[chars[i]];
         }
-        return all < 0x100 ? narrow(chars, start, end) : wide(chars, start, end);
+        return all < 0x100 ? narrow(chars, start, end) : ofBmp(chars, start, end);
     }
 
     /** Hashes a range that contains no surrogate pair that folds. */

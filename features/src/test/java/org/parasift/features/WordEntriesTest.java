@@ -56,7 +56,7 @@ class WordEntriesTest {
                 .mapToObj(word -> WORDS.get(word) + (random.nextInt(5) == 0 ? "" : " "))
                 .collect(Collectors.joining());
         return known
-                + IntStream.range(0, seed % 10 == 9 ? 2_000 * seed : 0)
+                + IntStream.range(0, seed % 10 == 9 ? 3_000 * seed : 0)
                         .mapToObj(word -> " w" + word)
                         .collect(Collectors.joining());
     }

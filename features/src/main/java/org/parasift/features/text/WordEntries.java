@@ -17,7 +17,7 @@ public final class WordEntries {
     public static final long UNKNOWN = 0;
 
     /** Between two articles, a table with more entries is emptied. It is a little below a size at which the table doubles. */
-    private static final int MAX_ENTRIES = 30_000;
+    private static final int MAX_ENTRIES = 60_000;
 
     private static final int MAX_LISTED_ROWS = 8 * MAX_ENTRIES;
     private static final int INITIAL_ENTRIES = 64;
