@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.language;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 
 /** Identifies the language of a text for a news model. Implementations are immutable and thread-safe. */
@@ -17,6 +18,11 @@ public interface LanguageDetector {
     /** Identifies a text's language or, failing that, returns the code of the group that it clearly belongs to. */
     default String identify(String text, List<LanguageGroup> groups) {
         return identify(text);
+    }
+
+    /** Returns {@link #identify(String, List)} as a function that keeps its buffers, for one thread. */
+    default UnaryOperator<String> identifier(List<LanguageGroup> groups) {
+        return text -> identify(text, groups);
     }
 
     /** Creates the faster test for English, with the buffers for one thread. */

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.language;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
@@ -53,11 +54,20 @@ public record LearnedDetector(
         return identify(text, List.of());
     }
 
-    /** Leaves out English samples unless they prevail, so that a quotation or notice does not hide the language. */
     @Override
     public String identify(String text, List<LanguageGroup> groups) {
-        char[] chars = text.toCharArray();
+        return identifier(groups).apply(text);
+    }
+
+    @Override
+    public UnaryOperator<String> identifier(List<LanguageGroup> groups) {
         LearnedCheck check = englishCheck();
+        return text -> identifyWith(check, text.toCharArray(), groups);
+    }
+
+    /** Leaves out English samples unless they prevail, so that a quotation or notice does not hide the language. */
+    private String identifyWith(LearnedCheck check, char[] chars, List<LanguageGroup> groups) {
+        check.mix.clear();
         Samples samples = check.samples;
         samples.select(chars, 0, chars.length);
         double[] sums = new double[codes.size()];

@@ -1,6 +1,8 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.LanguageMix;
@@ -24,7 +26,8 @@ public final class LanguagePass implements Pass {
 
     public LanguagePass(PreparedText text, LanguageDetector detector) {
         this.text = text;
-        this.identify = () -> detector.identify(new String(text.page().chars(), 0, text.length()));
+        UnaryOperator<String> identifier = detector.identifier(List.of());
+        this.identify = () -> identifier.apply(new String(text.page().chars(), 0, text.length()));
         this.check = detector.englishCheck();
     }
 

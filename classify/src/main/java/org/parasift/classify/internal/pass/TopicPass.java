@@ -1,14 +1,13 @@
 package org.parasift.classify.internal.pass;
 
 import java.util.BitSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.language.LanguageGroup;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segment;
@@ -43,8 +42,7 @@ public final class TopicPass implements Pass {
 
     private final TopicClassifier classifier;
     private final boolean readsEnding;
-    private final LanguageDetector detector;
-    private final List<LanguageGroup> languageGroups;
+    private final UnaryOperator<String> identifier;
     private final DecisionPolicy policy;
     private final TextModelScorer textScorer;
     private final TextModelScorer storyScorer;
@@ -69,8 +67,7 @@ public final class TopicPass implements Pass {
         this.textScorer = textScorer;
         this.storyScorer = forNetwork ? textScorer.unadjusted() : textScorer;
         this.storyScores = new UnitScores(textScorer);
-        this.detector = detector;
-        this.languageGroups = classifier.languageGroups();
+        this.identifier = detector.identifier(classifier.languageGroups());
         this.classifier = classifier;
         this.policy = policy;
         this.page = textScorer.text().page();
@@ -176,6 +173,6 @@ public final class TopicPass implements Pass {
         }
         String sample = TopicScorer.languageSample(page, title, isStory);
         boolean tooShort = Letters.weightedLength(sample.toCharArray(), 0, sample.length()) < MIN_LENGTH;
-        return tooShort ? LanguageDetector.UNKNOWN : detector.identify(sample, languageGroups);
+        return tooShort ? LanguageDetector.UNKNOWN : identifier.apply(sample);
     }
 }
