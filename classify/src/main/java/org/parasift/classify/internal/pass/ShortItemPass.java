@@ -28,7 +28,7 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
 
     @Override
     public void run(UnitTable table) {
-        if (!isShort(table, scorer.text()) || !isEmptied(table) || !mayBeNews(table, scorer)) {
+        if (!isShort(table, scorer.text()) || !isEmptied(table) || !hasGuess(table) || !mayBeNews(table, scorer)) {
             return;
         }
         boolean offTopic = table.filteredTopic().status() == Topic.Status.OFF_TOPIC;
@@ -76,13 +76,22 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
         return true;
     }
 
-    private boolean isDroppedOnGuess(Unit unit, Set<String> seen) {
+    /** Spares most off-topic items the patterns of {@link NoticeWording}, which take longer than the network. */
+    private boolean hasGuess(UnitTable table) {
+        return IntStream.range(0, table.size()).anyMatch(i -> isDroppedByNetwork(table.get(i)));
+    }
+
+    private boolean isDroppedByNetwork(Unit unit) {
         // A line that scores as story is dropped only because the user has lowered the threshold.
-        if (unit.decision != Decision.DROP
-                || !unit.prediction.isSpam()
-                || unit.basis == Basis.ERROR_PAGE
-                || unit.basis == Basis.SUBJECT
-                || !NetworkGuess.decides(unit, scorer)) {
+        return unit.decision == Decision.DROP
+                && unit.prediction.isSpam()
+                && unit.basis != Basis.ERROR_PAGE
+                && unit.basis != Basis.SUBJECT
+                && NetworkGuess.decides(unit, scorer);
+    }
+
+    private boolean isDroppedOnGuess(Unit unit, Set<String> seen) {
+        if (!isDroppedByNetwork(unit)) {
             return false;
         }
         // The block of a web page has another index than its text.
