@@ -51,9 +51,26 @@ def test_all_calls_share_one_process_until_it_is_closed(cleaner):
     assert cleaner.clean(TALKS).text == TALKS
 
 
-def test_garbage_collection_ends_the_process():
-    cleaner = parasift.Cleaner()
-    cleaner.clean(TALKS)
+def test_later_batches_are_sent_ahead_and_sent_again_after_closing(cleaner):
+    texts = [numbered(number) for number in range(400)]
+    results = cleaner.clean_many(texts)
+    assert next(results).text == texts[0]
+    assert len(cleaner._process._jvm.pending) == 3
+    cleaner.close()
+    assert [result.text for result in results] == texts[1:]
+
+
+def test_texts_that_were_sent_are_answered_before_an_error_of_the_iterator(cleaner):
+    results = cleaner.clean_many([TALKS] * 300, titles=[None] * 256)
+    assert [next(results).text for _ in range(256)] == [TALKS] * 256
+    with pytest.raises(ValueError, match="fewer titles"):
+        next(results)
+
+
+@pytest.mark.parametrize("texts", [1, 300])
+def test_garbage_collection_ends_the_process(texts):
+    cleaner = parasift.Cleaner(any_topic=True)
+    next(cleaner.clean_many([TALKS * 30] * texts))
     process = popen(cleaner)
     del cleaner
     gc.collect()

@@ -1,19 +1,23 @@
-"""Sends any number of texts to a process, a batch at a time."""
+"""Sends any number of texts to a process, which works on the next batches while the caller reads one."""
 
+import itertools
 import operator
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any, TypeVar
 
 from . import _columns, _records
 from ._errors import RecordError
-from ._process import Process
+from ._process import Exchange, Process
 
 T = TypeVar("T")
 Row = tuple[Any, ...]
+Batch = list[tuple[Any, bytes | RecordError]]
 
-_MAX_BATCH_TEXTS = 256
-_MAX_BATCH_BYTES = 4 << 20
+_MAX_BATCH_TEXTS = 64
+_MAX_BATCH_BYTES = 1 << 20
+_BATCHES_AHEAD = 4
 
 
 @dataclass(frozen=True)
@@ -58,36 +62,60 @@ def count(texts: Iterable[object]) -> int:
 
 
 def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes], total: int) -> Iterator[Answer]:
-    """Encodes each row as a request and yields its answer. The caller's iterator never runs during an exchange.
+    """Encodes each row as a request and yields its answer. The caller's iterator may use the same process.
 
     The total is the number of rows, or 0 if it is unknown.
     """
-    position = 0
-    while batch := _next_batch(rows, encode):
-        requests = [request for _, request in batch if isinstance(request, bytes)]
-        if position == 0:
-            process.expect(_total_size(len(batch), sum(map(len, requests)), total))
-        lines = iter(exchange(process, requests))
+    positions = itertools.count()
+    for batch, sent in _send_ahead(process, _batches(rows, encode), total):
+        lines = iter(_receive(process, sent))
         for text, request in batch:
-            yield Answer(position, text, next(lines) if isinstance(request, bytes) else request)
-            position += 1
+            yield Answer(next(positions), text, next(lines) if isinstance(request, bytes) else request)
 
 
 def exchange(process: Process, requests: Sequence[bytes]) -> list[bytes]:
-    """Returns one answer for each request. Pages in a charset that Java lacks are decoded and sent again."""
-    lines = process.exchange(requests)
-    decoded = map(_records.with_decoded_page, requests, lines)
+    """Returns one answer for each request."""
+    return _receive(process, Exchange(requests))
+
+
+def _send_ahead(process: Process, batches: Iterator[Batch], total: int) -> Iterator[tuple[Batch, Exchange]]:
+    """Yields each batch once the following ones are sent too."""
+    first = list(itertools.islice(batches, _BATCHES_AHEAD))
+    if first:
+        process.expect(_total_size(first, total))
+    sent = deque((batch, process.send(_requests(batch))) for batch in first)
+    del first
+    while sent:
+        yield sent.popleft()
+        try:
+            batch = next(batches, None)
+        except Exception:
+            yield from sent  # the caller's iterator failed after these
+            raise
+        if batch is not None:
+            sent.append((batch, process.send(_requests(batch))))
+
+
+def _requests(batch: Batch) -> list[bytes]:
+    return [request for _, request in batch if isinstance(request, bytes)]
+
+
+def _receive(process: Process, sent: Exchange) -> list[bytes]:
+    """Waits for the answers. Pages in a charset that Java lacks are decoded and sent again."""
+    lines = process.receive(sent)
+    decoded = map(_records.with_decoded_page, sent.requests, lines)
     retries = {index: request for index, request in enumerate(decoded) if request is not None}
     for index, line in zip(retries, process.exchange(list(retries.values())), strict=True):
         lines[index] = line
     return lines
 
 
-def _total_size(texts: int, size: int, total: int) -> int | None:
-    """Estimates the size of all requests from the first batch. A batch that is not full is the only one."""
-    if not _is_full(texts, size):
-        return size
-    return size * total // texts if total else None
+def _total_size(first: list[Batch], total: int) -> int | None:
+    """Estimates the size of all requests from the first batches. A batch that is not full is the last."""
+    sizes = [sum(map(len, _requests(batch))) for batch in first]
+    if len(first) < _BATCHES_AHEAD or not _is_full(len(first[-1]), sizes[-1]):
+        return sum(sizes)
+    return sum(sizes) * total // sum(map(len, first)) if total else None
 
 
 def _is_full(texts: int, size: int) -> bool:
@@ -105,8 +133,8 @@ def _extend(rows: Iterator[Row], values: Iterator[object], name: str) -> Iterato
         raise ValueError(f"there are more {name} than texts")
 
 
-def _next_batch(rows: Iterator[Row], encode: Callable[..., bytes]) -> list[tuple[Any, bytes | RecordError]]:
-    batch: list[tuple[Any, bytes | RecordError]] = []
+def _batches(rows: Iterator[Row], encode: Callable[..., bytes]) -> Iterator[Batch]:
+    batch: Batch = []
     size = 0
     for row in rows:
         try:
@@ -116,5 +144,7 @@ def _next_batch(rows: Iterator[Row], encode: Callable[..., bytes]) -> list[tuple
         except RecordError as error:
             batch.append((row[0], error))
         if _is_full(len(batch), size):
-            break
-    return batch
+            yield batch
+            batch, size = [], 0
+    if batch:
+        yield batch

@@ -10,22 +10,33 @@ import tempfile
 import threading
 import time
 import weakref
-from collections.abc import Mapping, Sequence
+from collections import deque
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 from typing import cast
 
 from . import _java, _tuning
 from ._errors import ParasiftError, ProcessError
+from ._writer import Writer
 
 _MAX_LOG_BYTES = 4000
 _CLOSE_TIMEOUT_SECONDS = 5.0
 _MAX_RUNNING_MODELS = 4
 
 
+@dataclass(eq=False)
+class Exchange:
+    """Lines for a process, and one answer for each once they have been read."""
+
+    requests: Sequence[bytes]
+    answers: list[bytes] | None = None
+
+
 class Process:
     """A Java process that starts on first use and restarts after a failure or a fork.
 
-    No request is pending between two exchanges, so threads and generators can share it.
+    Threads and generators can share it: a caller that waits for its answers first stores those of earlier exchanges.
 
     If the first input is known to be small, Java uses only its quick compiler. Should more input follow, the process
     is replaced by one that also has the optimizing compiler.
@@ -63,15 +74,42 @@ class Process:
 
     def exchange(self, requests: Sequence[bytes]) -> list[bytes]:
         """Sends lines and returns one answer for each."""
-        if not requests:
+        return self.receive(Exchange(requests))
+
+    def send(self, requests: Sequence[bytes]) -> Exchange:
+        """Sends lines without waiting for their answers."""
+        exchange = Exchange(requests)
+        if requests:
+            with self._calling():
+                self._send(exchange)
+        return exchange
+
+    def receive(self, exchange: Exchange) -> list[bytes]:
+        """Returns the answers. It first sends the requests if the current process does not have them."""
+        if not exchange.requests:
             return []
+        with self._calling():
+            if exchange.answers is not None:
+                return exchange.answers
+            jvm = self._jvm
+            if jvm is None or jvm.killed or exchange not in jvm.pending:
+                jvm = self._send(exchange)
+            return jvm.receive(exchange)
+
+    def _send(self, exchange: Exchange) -> "_Jvm":
+        self._sent_bytes += sum(map(len, exchange.requests))
+        self._is_small &= self._sent_bytes < _tuning.SMALL_INPUT
+        jvm = self._running_jvm()
+        jvm.send(exchange)
+        return jvm
+
+    @contextlib.contextmanager
+    def _calling(self) -> Iterator[None]:
         with self._lock:
             try:
                 self._calling_thread = threading.get_ident()
                 self._last_use = time.monotonic()
-                self._sent_bytes += sum(map(len, requests))
-                self._is_small &= self._sent_bytes < _tuning.SMALL_INPUT
-                return self._running_jvm().exchange(requests)
+                yield
             except BaseException:
                 # After a KeyboardInterrupt, unread answers would go to the next caller.
                 self._stop()
@@ -170,6 +208,7 @@ def _file_states(arguments: Sequence[str]) -> dict[str, tuple[int, int]]:
 class _Jvm:
     def __init__(self, arguments: Sequence[str], files: Mapping[str, bytes], small: bool) -> None:
         self.killed = False
+        self.pending: deque[Exchange] = deque()
         self.is_quick = _tuning.QUICK_COMPILER in _tuning.options(arguments[0], small)
         self.file_states = _file_states(arguments)
         # These files are deleted at the first answer, because pool workers exit without cleaning up.
@@ -182,19 +221,28 @@ class _Jvm:
             # In its own session, a warm process survives Ctrl-C at a prompt.
             self.popen = _java.start(command, stderr=self._log, start_new_session=True)
             resources.enter_context(self.popen)
+            self._input = Writer(cast(io.FileIO, self.popen.stdin))
+            resources.callback(self._input.wait)
             resources.callback(self.popen.kill)
             self.stop = weakref.finalize(self, resources.pop_all().close)
-        self._input = cast(io.FileIO, self.popen.stdin)
         self._output = io.BufferedReader(cast(io.FileIO, self.popen.stdout), 1 << 16)
 
-    def exchange(self, requests: Sequence[bytes]) -> list[bytes]:
-        if len(requests) == 1:
-            self._write(requests[0])  # the process reads a whole record before it answers
-            answers = [self._read()]
+    def send(self, exchange: Exchange) -> None:
+        if len(exchange.requests) == 1 and not self.pending:
+            self._input.write(exchange.requests[0])  # the process reads a whole record before it answers
         else:
-            answers = self._exchange_batch(requests)
+            # Reading and writing must overlap, or both pipes fill up.
+            self._input.write_in_background(b"".join(exchange.requests))
+        self.pending.append(exchange)
+
+    def receive(self, exchange: Exchange) -> list[bytes]:
+        while exchange.answers is None:
+            oldest = self.pending.popleft()
+            oldest.answers = [self._read() for _ in oldest.requests]
+        if not self.pending:
+            self._input.wait()
         self._startup_files.close()
-        return answers
+        return exchange.answers
 
     def kill(self) -> None:
         """Kills the process without waiting for a lock, which is safe in a signal handler."""
@@ -217,24 +265,6 @@ class _Jvm:
             file.write_bytes(content)
             arguments = [*arguments, f"--{option}={file}"]
         return _java.portable(arguments, folder)
-
-    def _exchange_batch(self, requests: Sequence[bytes]) -> list[bytes]:
-        # Reading and writing must overlap, or both pipes fill up.
-        writer = threading.Thread(target=self._write, args=[b"".join(requests)], daemon=True)
-        writer.start()
-        try:
-            return [self._read() for _ in requests]
-        except BaseException:
-            self.popen.kill()
-            raise
-        finally:
-            writer.join()
-
-    def _write(self, data: bytes) -> None:
-        rest = memoryview(data)
-        with contextlib.suppress(OSError):  # _read reports why the process ended
-            while rest:
-                rest = rest[self._input.write(rest) :]
 
     def _read(self) -> bytes:
         line = self._output.readline()

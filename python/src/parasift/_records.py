@@ -170,12 +170,14 @@ def _original(sent: object, result: dict[str, Any]) -> tuple[str, Callable[[int]
     analyzed = result.get("extracted", given)
     # A model that was trained on whole texts ignores the whitespace around them.
     if analyzed == given.strip():
-        return given, _indexer(analyzed, shift=given.find(analyzed))
+        return given, _indexer(analyzed, shift=given.find(analyzed[:1]))
     return analyzed, _indexer(analyzed, shift=0)
 
 
 def _indexer(text: str, shift: int) -> Callable[[int], int]:
     """Converts UTF-16 offsets, in which a character above U+FFFF counts twice, to string indices."""
-    characters = () if text.isascii() else _ASTRAL.finditer(text)
-    offsets = [character.start() + earlier for earlier, character in enumerate(characters)]
+    # Encoding is many times faster than the search.
+    if text.isascii() or len(text.encode("utf-16-le", "surrogatepass")) == 2 * len(text):
+        return shift.__add__
+    offsets = [character.start() + earlier for earlier, character in enumerate(_ASTRAL.finditer(text))]
     return lambda offset: shift + offset - bisect.bisect_left(offsets, offset)
