@@ -17,6 +17,21 @@
  *       {@code RecurringLines} an adapted model, and {@code LegacyMarkup} a topic model.
  * </ul>
  *
+ * <p>The design has these reasons:
+ *
+ * <ul>
+ *   <li>Boilerplate and unrelated text have separate ensembles. A shared one is less accurate.
+ *   <li>Unrelated text is detected in runs of up to four paragraphs, by the rare words, names and meaning they share
+ *       with the rest of the article. {@code RunSmoothing} uses a run's minimum score, because the mean loses story
+ *       text.
+ *   <li>A second stage sees the scores of all paragraphs. About 80% of a whole page is boilerplate, but only 10% to 35%
+ *       of an extracted article, and the first stage cannot tell which it has.
+ *   <li>Article analyses run through one megamorphic call in {@code Page}. JDK 17 otherwise compiles each of them again
+ *       into every caller.
+ *   <li>Stacked inputs are out-of-fold. Word scores and the lexicon used in training have not seen the row's site or
+ *       article; otherwise the trees would trust them too much.
+ * </ul>
+ *
  * <p>Stored models depend on their exact behaviour, so do not change it. No other internal package uses this one.
  */
 @NullMarked
