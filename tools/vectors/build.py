@@ -1,4 +1,4 @@
-"""Builds the vector table multilingual-1 from public models. See docs/reference/vectors.md."""
+"""Builds the vector table multilingual-1 from public models. See README.md."""
 
 import argparse
 from collections.abc import Sequence

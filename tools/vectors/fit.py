@@ -1,4 +1,4 @@
-"""Builds the vector table multilingual-2 by fitting multilingual-1 to words and sentences. See docs/reference/vectors.md."""
+"""Builds the vector table multilingual-2 by fitting multilingual-1 to words and sentences. See README.md."""
 
 import argparse
 from collections import defaultdict

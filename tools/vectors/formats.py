@@ -1,4 +1,4 @@
-"""Reads and writes the files that Parasift loads. docs/reference/vectors.md describes their formats."""
+"""Reads and writes the files that Parasift loads. README.md describes their formats."""
 
 import struct
 from collections.abc import Sequence
