@@ -24,6 +24,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.io.internal.read.PageOrigins;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.MalformedDataException;
@@ -93,7 +94,7 @@ final class ParquetRows implements Serializable {
         MapPartitionsFunction<Row, Row> classify = rows -> {
             ClassifiedRows output = new ClassifiedRows(model, reports);
             FieldMarkup markup = new FieldMarkup(options.markdown());
-            WrittenText texts = new WrittenText(recordOptions().withMarkup(markup), output.report.notices);
+            WrittenText texts = new WrittenText(markup.configure(recordOptions()), output.report.notices);
             NestedText nested = new NestedText(recordOptions());
             return output.of(rows, row -> output.row(document(row, texts, markup, nested), others(row)), () -> {});
         };
@@ -104,7 +105,7 @@ final class ParquetRows implements Serializable {
     Dataset<Row> mapped(Dataset<Row> table, StructType schema, ArticleScan.Mapper mapper) {
         MapPartitionsFunction<Row, Row> map = rows -> {
             FieldMarkup markup = new FieldMarkup(options.markdown());
-            WrittenText texts = new WrittenText(recordOptions().withMarkup(markup), new Notices());
+            WrittenText texts = new WrittenText(markup.configure(recordOptions()), new Notices());
             NestedText nested = new NestedText(recordOptions());
             return mapper.rowsOfRecords(SliceReader.stream(rows).map(row -> document(row, texts, markup, nested)));
         };
@@ -183,7 +184,7 @@ final class ParquetRows implements Serializable {
                 .withRows(List.of(members(row, column, nested.path())), List.of());
         String text = texts.of(value, line);
         Document.Origin marked = markup.takePage(name, value)
-                .map(origin::withPage)
+                .map(page -> PageOrigins.withPage(origin, page))
                 .orElseGet(() -> options.markdown()
                         ? origin.withStructureIn(name, value, text)
                         : origin.withPageIn(name, value));

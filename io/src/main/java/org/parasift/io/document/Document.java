@@ -451,13 +451,7 @@ public sealed interface Document {
                     : with(page, HtmlText.outlineOfFragment(value, text));
         }
 
-        /**
-         * Attaches a page that has been parsed. Internal to Parasift, and may change in any release.
-         *
-         * @param parsed the page
-         * @return a copy with its markup and structure
-         */
-        public Origin withPage(HtmlText.Parsed parsed) {
+        private Origin withPage(HtmlText.Parsed parsed) {
             return with(Optional.of(parsed.page()), parsed.outline());
         }
 

@@ -10,6 +10,7 @@ import org.parasift.io.internal.markdown.Outline;
 public final class PageStructure {
     private final Outline outline;
 
+    // PageOrigins calls this by reflection.
     PageStructure(Outline outline) {
         this.outline = outline;
     }

@@ -32,11 +32,6 @@ public record RecordOptions(
         this(name, fields, encoding, lenient, largest, UnaryOperator.identity(), false, false, 1);
     }
 
-    /** Returns a copy with another HTML converter. */
-    public RecordOptions withMarkup(UnaryOperator<String> converter) {
-        return new RecordOptions(name, fields, encoding, lenient, largest, converter, apart, columns, firstLine);
-    }
-
     RecordOptions withName(String newName) {
         return new RecordOptions(newName, fields, encoding, lenient, largest, markup, apart, columns, firstLine);
     }

@@ -3,6 +3,7 @@ package org.parasift.io.internal.markup;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.parasift.train.io.RecordOptions;
 
 /**
  * Converts the fields of one file as {@link HtmlText#ofValue} does, and keeps the last page for its record, which needs the
@@ -15,6 +16,20 @@ public final class FieldMarkup implements UnaryOperator<String> {
     /** Creates a converter whose pages have an outline if {@code outlined}. */
     public FieldMarkup(boolean outlined) {
         this.outlined = outlined;
+    }
+
+    /** Returns a copy of the options that uses this converter. */
+    public RecordOptions configure(RecordOptions options) {
+        return new RecordOptions(
+                options.name(),
+                options.fields(),
+                options.encoding(),
+                options.lenient(),
+                options.largest(),
+                this,
+                options.apart(),
+                options.columns(),
+                options.firstLine());
     }
 
     @Override

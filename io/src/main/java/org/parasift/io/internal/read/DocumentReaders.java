@@ -50,8 +50,8 @@ public final class DocumentReaders {
         boolean direct = pipe && content instanceof LookAhead && !encoding.isTranscoded();
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
         FieldMarkup markup = new FieldMarkup(options.markdown());
-        RecordOptions how = options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined())
-                .withMarkup(markup);
+        RecordOptions how = markup.configure(
+                options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined()));
         Function<DataReader, Records> records = reader ->
                 new Records(reader.withBlankRows(options.blankRows()), markup, name, partition, format, options);
         return switch (format) {

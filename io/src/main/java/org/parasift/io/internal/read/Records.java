@@ -141,7 +141,7 @@ final class Records extends DocumentReader {
             notices.add("several lines classified as one text, as in training", where);
         }
         Document.Origin marked = markup.takePage(id, origin.value())
-                .map(origin::withPage)
+                .map(page -> PageOrigins.withPage(origin, page))
                 .orElseGet(() -> options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin);
         Document document = Document.of(id, text, options.whole() || options.wholeRecords(), where, marked);
         return document instanceof Document.Failed failure
