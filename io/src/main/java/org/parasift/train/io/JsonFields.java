@@ -99,7 +99,8 @@ final class JsonFields {
 
     /** Finds the id and text. Throws {@link MalformedDataException} if the input is not a JSON object. */
     Found find(String json) {
-        ParsedJson object = ParsedJson.ofObject(json);
+        ParsedJson object = ParsedJson.ofObject(
+                json, name -> name.equals(textName) || location.path().contains(name));
         if (location.provisional()) {
             location = new TextLocation(List.of(), true);
         }

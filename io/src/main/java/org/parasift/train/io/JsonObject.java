@@ -38,7 +38,7 @@ public record JsonObject(
 
     /** Copies the line breaks. */
     public JsonObject {
-        breaks = List.copyOf(breaks);
+        breaks = breaks instanceof BreaksWithParse own && own.describes(line, start, end) ? own : List.copyOf(breaks);
     }
 
     /** {@return the parsed object} */
@@ -48,13 +48,24 @@ public record JsonObject(
 
     /** {@return the parsed object, with null in place of a long text, which is faster than {@link #tree()}} */
     public JsonNode metadata() {
-        return end - start < LONG_TEXT
-                ? tree()
-                : JsonSyntax.tree(line.substring(0, start) + "null" + line.substring(end));
+        if (end - start < LONG_TEXT) {
+            return parse().map(ParsedJson::newTree).orElseGet(this::tree);
+        }
+        return parse().map(object -> object.newTreeWithout(start))
+                .orElseGet(() -> JsonSyntax.tree(line.substring(0, start) + "null" + line.substring(end)));
     }
 
     /** {@return the member names that lead to the text} */
     public List<String> path() {
+        return parse().map(object -> object.pathTo(start)).orElseGet(this::scanPath);
+    }
+
+    /** Returns the parse of the reader that created this object, if it is available. */
+    private Optional<ParsedJson> parse() {
+        return breaks instanceof BreaksWithParse own ? own.parse() : Optional.empty();
+    }
+
+    private List<String> scanPath() {
         try (JsonParser parser = JsonSyntax.parser(line)) {
             List<String> path = new ArrayList<>();
             while (parser.nextToken() != null && parser.currentTokenLocation().getCharOffset() < start) {

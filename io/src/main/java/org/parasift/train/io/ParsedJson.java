@@ -3,17 +3,20 @@ package org.parasift.train.io;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.json.JsonTrees;
 
 /**
- * A JSON value with its position in the source, so that a record can be searched repeatedly after one parse. Numbers, and
- * arrays of them such as embeddings, are converted only on demand. Not thread-safe.
+ * A JSON value with its position in the source, so that a record can be searched repeatedly after one parse. Numbers and
+ * arrays are validated, but converted only on demand. Thread-safe.
  */
 final class ParsedJson {
     private final String source;
@@ -23,18 +26,22 @@ final class ParsedJson {
     private final String scalar;
     private final boolean missing;
     private final List<Member> members = new ArrayList<>();
-    private @Nullable JsonNode tree;
+    private volatile @Nullable JsonNode tree;
 
     record Member(String name, ParsedJson value) {}
 
-    /** Parses a record. Throws {@link MalformedDataException} if the input is not one JSON object. */
-    static ParsedJson ofObject(String source) {
+    /**
+     * Parses a record. Throws {@link MalformedDataException} if the input is not one JSON object.
+     *
+     * @param needed selects, by member name, the arrays to convert at once
+     */
+    static ParsedJson ofObject(String source, Predicate<String> needed) {
         if (!source.startsWith("{")) {
             throw new MalformedDataException(
                     0, "not a JSON object", "{…} or an array of objects, not " + MalformedDataException.quote(source));
         }
         try (JsonParser parser = JsonSyntax.parser(source)) {
-            ParsedJson object = new ParsedJson(source, parser);
+            ParsedJson object = new ParsedJson(source, parser, needed);
             if (parser.nextToken() != null) {
                 throw new MalformedDataException(0, "extra text after the JSON object", "one object per line");
             }
@@ -45,7 +52,7 @@ final class ParsedJson {
     }
 
     /** Reads the parser's next value. */
-    private ParsedJson(String source, JsonParser parser) throws IOException {
+    private ParsedJson(String source, JsonParser parser, Predicate<String> needed) throws IOException {
         this.source = source;
         token = parser.nextToken();
         start = (int) parser.currentTokenLocation().getCharOffset();
@@ -53,9 +60,9 @@ final class ParsedJson {
         missing = token == JsonToken.VALUE_NULL || (token == JsonToken.VALUE_NUMBER_FLOAT && parser.isNaN());
         if (token == JsonToken.START_OBJECT) {
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                members.add(new Member(parser.currentName(), new ParsedJson(source, parser)));
+                members.add(new Member(parser.currentName(), new ParsedJson(source, parser, needed)));
             }
-        } else if (token.isNumeric() || (token == JsonToken.START_ARRAY && isNumberAt(source, start + 1))) {
+        } else if (token.isNumeric() || (token == JsonToken.START_ARRAY && !needed.test(parser.currentName()))) {
             parser.skipChildren();
         } else {
             tree = JsonTrees.read(parser, () -> JsonTrees.mapper().reader());
@@ -65,8 +72,9 @@ final class ParsedJson {
                 : start + scalar.length();
     }
 
-    private static boolean isNumberAt(String source, int at) {
-        return at < source.length() && (source.charAt(at) == '-' || Character.isDigit(source.charAt(at)));
+    /** Returns the whole record, to which the offsets refer. */
+    String source() {
+        return source;
     }
 
     int start() {
@@ -113,17 +121,58 @@ final class ParsedJson {
         return members;
     }
 
-    JsonNode tree() {
-        if (tree == null) {
-            tree = isObject() ? treeOfMembers() : JsonSyntax.tree(source.substring(start, end));
+    /** Returns the member names that lead to the value at an offset. */
+    List<String> pathTo(int offset) {
+        for (Member member : members) {
+            if (member.value.start <= offset && offset < member.value.end) {
+                List<String> path = member.value.pathTo(offset);
+                path.add(0, member.name);
+                return path;
+            }
         }
-        return tree;
+        return new ArrayList<>();
     }
 
-    private JsonNode treeOfMembers() {
+    /** Returns a shared tree, which must not be changed. */
+    JsonNode tree() {
+        JsonNode known = tree;
+        if (known == null) {
+            known = isObject()
+                    ? object(ParsedJson::tree)
+                    : isArray() ? array(new LazyElements(this::convert)) : convert();
+            tree = known;
+        }
+        return known;
+    }
+
+    /** Returns a tree that the caller may change. */
+    JsonNode newTree() {
+        return newTreeWithout(-1);
+    }
+
+    /** Like {@link #newTree}, with null in place of the value at an offset. */
+    JsonNode newTreeWithout(int offset) {
+        if (start == offset) {
+            return JsonNodeFactory.instance.nullNode();
+        }
+        if (isObject()) {
+            return object(value -> value.newTreeWithout(offset));
+        }
+        return isArray() ? array(new LazyElements(() -> tree().deepCopy())) : tree();
+    }
+
+    private JsonNode convert() {
+        return JsonSyntax.tree(source.substring(start, end));
+    }
+
+    private static JsonNode array(LazyElements elements) {
+        return new ArrayNode(JsonNodeFactory.instance, elements);
+    }
+
+    private JsonNode object(Function<ParsedJson, JsonNode> toTree) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         for (Member member : members) {
-            object.set(member.name, member.value.tree());
+            object.set(member.name, toTree.apply(member.value));
         }
         return object;
     }
