@@ -1,13 +1,14 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
-import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.cli.command.cleaning.CleanedRecord.Reported;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.internal.recovery.Rejects;
+import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.io.document.Document;
 import org.parasift.train.report.CleaningReport;
@@ -54,8 +55,13 @@ record CleaningTally(
             rejects.write(text, result.isDroppedAsOffTopic(), guard);
         }
         if (report != null) {
-            Reported reported =
-                    Objects.requireNonNullElseGet(cleaned.reported(), () -> reported(text, text.clean(cleaner)));
+            Reported reported = Optional.ofNullable(cleaned.reported())
+                    .or(() -> DocumentRun.repeat(text, own -> reported(own, own.clean(cleaner))))
+                    .orElse(null);
+            if (reported == null) {
+                report.addFailure();
+                return;
+            }
             report.add(reported.article(), reported.templates(), reported.url());
             count(reported.article().cleaned()); // also after an interruption, so that the counts agree with the report
         } else if (result != null) {

@@ -172,7 +172,10 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     public void skip(Document document) throws IOException {
         Name name = names.of(document);
         if (document instanceof Document.Text text && mayBeEarlierResult(name)) {
-            earlier.recognize(text, name, clean(text).entry().get().text());
+            Optional<CleanedRecord> cleaned = DocumentRun.repeat(text, this::clean);
+            if (cleaned.isPresent()) {
+                earlier.recognize(text, name, cleaned.get().entry().get().text());
+            }
         }
         boolean named = document instanceof Document.Text
                 && conflict(name).isEmpty()

@@ -15,8 +15,8 @@ import org.parasift.io.document.ReadOptions;
 
 /**
  * Recognizes the results that an earlier in-place run wrote next to files that it could not replace, such as {@code a.docx.txt}.
- * They are inputs of the next run. Only a file with exactly the new result counts, because any other may be the user's. Not
- * thread-safe.
+ * They are inputs of the next run. Only a file with exactly the new result counts, because any other may be the user's. A file
+ * that is read before its source has been cleaned by then, like any other input. Not thread-safe.
  */
 public final class EarlierResults {
     private final OutputFolder folder;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
@@ -200,6 +201,13 @@ public final class DocumentRun {
                     + " read (expected the same input and --largest-record, or omit --resume)");
         }
         before = records;
+    }
+
+    /** Processes an article that an interrupted run has already counted. Returns nothing if it fails, as it may have then. */
+    public static <R> Optional<R> repeat(Document.Text article, Function<Document.Text, R> work) {
+        Function<Document, Optional<R>> unlessFailed =
+                document -> document instanceof Document.Text text ? Optional.of(work.apply(text)) : Optional.empty();
+        return done(article, unlessFailed).record();
     }
 
     /** Turns a record that is rejected or exhausts the heap into a failed record. */

@@ -132,6 +132,45 @@ class PressExportTest {
     }
 
     @Test
+    void aResultThatSortsBeforeItsSourceIsAnInputOfTheSecondRun() throws IOException {
+        Files.writeString(root.resolve("news.jsonl"), """
+                {"id": "1", "text": "The envoys met in Vienna."}
+                {"id": "2", "text": "Advertisement"}
+                {"id": "x", "text": "Advertisement"}
+                """);
+        Object[] clean = {"clean", root, "--out-dir", root, "--keep", "envoys", "--drop", "advertisement"};
+        succeed(clean);
+        var first = FolderState.of(root);
+        assertThat(Run.in(root, "", clean).err()).contains("2.txt: no paragraph", " 1 failed", "read      4 articles");
+        assertThat(FolderState.of(root)).isEqualTo(first);
+    }
+
+    @Test
+    void aRecordThatFailsAgainDoesNotEndAResumedRun() throws IOException {
+        Path folder = Files.createDirectory(root.resolve("in"));
+        Files.writeString(folder.resolve("a.jsonl"), """
+                {"id": "x", "text": "Not Base64.", "request": {"page": true}}
+                {"id": "broken"}
+                {"id": "y", "text": "The envoys met in Vienna."}
+                """);
+        Files.writeString(folder.resolve("x.txt"), "The envoys met in Geneva.\n");
+        String[] clean = {
+            "clean",
+            folder.toString(),
+            "--out-dir=" + folder,
+            "--removed=" + root.resolve("log.jsonl"),
+            "--request-field=request",
+            "--keep=envoys",
+            "--resume"
+        };
+        Run.interruptAtMessage(root, "broken", clean);
+        assertThat(Run.in(root, "", (Object[]) clean).err())
+                .contains(" 2 failed")
+                .doesNotContain("Base64");
+        assertThat(folder.resolve("y.txt")).content().contains("Vienna");
+    }
+
+    @Test
     void aSecondRunInPlaceDoesNotOverwriteAnEditedResult() throws IOException {
         wordFile();
         succeed("clean", root, "--out-dir", root, "--keep", "envoys");
