@@ -94,7 +94,14 @@ class Process:
             jvm = self._jvm
             if jvm is None or jvm.killed or exchange not in jvm.pending:
                 jvm = self._send(exchange)
-            return jvm.receive(exchange)
+            try:
+                return jvm.receive(exchange)
+            except ProcessError:
+                if jvm.killed or exchange not in jvm.pending:
+                    raise
+            # The process ended during an earlier exchange, which is sent again only if its own caller still wants it.
+            self._stop()
+            return self._send(exchange).receive(exchange)
 
     def _send(self, exchange: Exchange) -> "_Jvm":
         self._sent_bytes += sum(map(len, exchange.requests))
