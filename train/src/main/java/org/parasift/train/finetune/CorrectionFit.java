@@ -41,6 +41,9 @@ final class CorrectionFit {
     /** More such paragraphs in one article are other articles, even if they recur. */
     private static final int LONGEST_NOTICE = 6;
 
+    /** A notice that reads like story counts this often. Otherwise three labels leave it just below the drop threshold. */
+    private static final int NOTICE_COPIES = 2;
+
     private static final int ODDS = 11;
     private static final int MAX_PRIOR_ROUNDS = 160;
 
@@ -94,7 +97,10 @@ final class CorrectionFit {
         DesignMatrix design = new DesignMatrix(rows, flag);
         for (int r = 0; r < rows.size(); r++) {
             TrainingRow row = rows.get(r);
-            regression.add(row.spam(), design.row(r, logOdds(row.input().score())));
+            int copies = row.recurs() && isSpamLikeStory(row) ? NOTICE_COPIES : 1;
+            for (int copy = 0; copy < copies; copy++) {
+                regression.add(row.spam(), design.row(r, logOdds(row.input().score())));
+            }
         }
         LogisticRegression.Fit fit = regression.fit(design.columns(), COST, 1);
         DesignMatrix.Weights weights = design.weights(fit.weights());
