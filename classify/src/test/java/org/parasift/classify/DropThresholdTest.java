@@ -14,7 +14,7 @@ class DropThresholdTest {
             .toList();
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.1, 0.5, 0.99})
+    @ValueSource(doubles = {0.001, 0.1, 0.5, 0.99})
     void paragraphsAreDroppedFromTheThreshold(double threshold) {
         ArticleCleaner cleaner = ArticleCleaner.builtIn().anyTopic().dropThreshold(threshold);
         for (Article article : ARTICLES) {

@@ -67,9 +67,12 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
         return text.length() <= MAX_LENGTH && Math.min(table.lines(), table.size()) <= MAX_LINES;
     }
 
-    private static boolean isEmptied(UnitTable table) {
+    /** A line that scores as story is dropped only because the user has lowered the threshold, so it counts as kept. */
+    private boolean isEmptied(UnitTable table) {
         for (int i = 0; i < table.size(); i++) {
-            if (table.get(i).decision != Decision.DROP && table.get(i).length() > LONGEST_LABEL) {
+            Unit unit = table.get(i);
+            boolean isKept = unit.decision != Decision.DROP || (isDroppedByNetwork(unit) && !unit.prediction.isSpam());
+            if (isKept && unit.length() > LONGEST_LABEL) {
                 return false;
             }
         }
@@ -82,16 +85,14 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
     }
 
     private boolean isDroppedByNetwork(Unit unit) {
-        // A line that scores as story is dropped only because the user has lowered the threshold.
         return unit.decision == Decision.DROP
-                && unit.prediction.isSpam()
                 && unit.basis != Basis.ERROR_PAGE
                 && unit.basis != Basis.SUBJECT
                 && NetworkGuess.decides(unit, scorer);
     }
 
     private boolean isDroppedOnGuess(Unit unit, Set<String> seen) {
-        if (!isDroppedByNetwork(unit)) {
+        if (!isDroppedByNetwork(unit) || !unit.prediction.isSpam()) {
             return false;
         }
         // The block of a web page has another index than its text.
