@@ -23,7 +23,7 @@ final class Genres {
 
     private Genres() {}
 
-    /** Continues a story with entries from other articles on its subject, each with a time and often a heading. */
+    /** Continues a story with entries from other articles on its topic, each with a time and often a heading. */
     static void liveBlog(Draft draft) {
         Draws draws = draft.draws;
         String time = draws.pick(Phrases.list(draft.isEnglish() && !draws.oneIn(4) ? "entry-times" : "numeric-times"));

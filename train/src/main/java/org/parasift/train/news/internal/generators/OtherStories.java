@@ -50,7 +50,7 @@ final class OtherStories {
         headlines(draft.pools.stories.in(draft.language()), draft);
     }
 
-    /** Inserts one English headline on any subject, in sentence case, which makes it look like a sub-heading. */
+    /** Inserts one English headline on any topic, in sentence case, which makes it look like a sub-heading. */
     static void loneHeadline(Draft draft) {
         Draws draws = draft.draws;
         List<String> headlines = draft.pools.sources.english().headlines();
@@ -62,7 +62,7 @@ final class OtherStories {
         }
     }
 
-    /** Inserts headlines on the same subject, which a lack of shared words does not identify. */
+    /** Inserts headlines on the same topic, which a lack of shared words does not identify. */
     static void relatedHeadlines(Draft draft) {
         headlines(draft.pools.related.of(draft.host, RELATED_STORIES), draft);
     }

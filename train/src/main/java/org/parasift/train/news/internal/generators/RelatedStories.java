@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
-/** Finds articles on the same subject, by the rare words of their headlines and leads. Immutable. */
+/** Finds articles on the same topic, by the rare words of their headlines and leads. Immutable. */
 final class RelatedStories {
-    /** A word of more articles says little about their subject. */
+    /** A word of more articles says little about their topic. */
     private static final int MAX_ARTICLES_PER_WORD = 300;
 
     private final List<Story> stories;
