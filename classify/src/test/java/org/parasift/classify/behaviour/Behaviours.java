@@ -31,6 +31,7 @@ public final class Behaviours {
                 check.keeps("live blogs stay", 0.98, Samples.liveBlogs()),
                 check.keeps("round-ups stay", 0.97, Samples.wholeTexts("round-ups")),
                 check.keeps("introduced lists stay", 0.97, Samples.lists()),
+                check.keeps("interviews stay", 0.97, Samples.interviews()),
                 check.keeps("captions stay", 0.97, Samples.captions()),
                 check.keeps("captions below their images stay", 0.97, images),
                 check.keeps("posts stay", 0.97, Samples.wholeTexts("posts")),

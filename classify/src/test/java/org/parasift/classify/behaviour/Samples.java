@@ -42,6 +42,24 @@ final class Samples {
         return inBothLayouts(blogs);
     }
 
+    static List<Sample> interviews() {
+        Table table = Table.read("interviews");
+        List<Sample> exchanges = new ArrayList<>(table.samples("exchange"));
+        List<Sample> interviews = new ArrayList<>();
+        for (Sample opening : table.samples("opening")) {
+            for (int i = 0; i < exchanges.size(); i++) {
+                List<String> lines = exchanges.stream()
+                        .limit(4)
+                        .flatMap(exchange -> exchange.lines().stream())
+                        .toList();
+                interviews.add(opening.insert(opening.size(), lines)
+                        .withNote("from " + exchanges.get(0).name()));
+                Collections.rotate(exchanges, -1);
+            }
+        }
+        return inBothLayouts(interviews);
+    }
+
     static List<Sample> lists() {
         Sample story = withDefaults(STORIES.sample("fishing")).unchecked();
         List<Sample> samples = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.segments.Scraper;
@@ -19,6 +20,7 @@ import org.parasift.train.news.internal.segments.Scraper;
  */
 public final class Generators {
     private static final Map<String, Generator> ALL = list();
+    private static final Set<String> CORRECTIONS = Set.of("interviews", "previews");
 
     private final Pools pools;
 
@@ -65,12 +67,20 @@ public final class Generators {
         // Both, in English.
         all.put("layouts", TreeGenerators::layouts);
         all.put("damage", TreeGenerators::damage);
+        // Corrections.
+        all.put("interviews", Interviews::generate);
+        all.put("previews", Pages::previews);
         return all;
     }
 
     /** Returns the names of the generators, in a fixed order. */
     public static List<String> names() {
         return List.copyOf(ALL.keySet());
+    }
+
+    /** Returns whether a generator's texts train only in a short phase after the last epoch. */
+    public static boolean isCorrection(String name) {
+        return CORRECTIONS.contains(name);
     }
 
     /** Runs a generator. It returns fewer texts than its count if the sources lack the material. */

@@ -21,6 +21,9 @@ final class Pages {
             List.of("error-titles", "server-errors"),
             List.of("error-titles", "error-lines", "server-errors", "server-errors"));
 
+    private static final List<Scraper> PREVIEW_LAYOUTS =
+            List.of(Scraper.TRUE_LINES, Scraper.ATTACHED, Scraper.MIXED_SPACES);
+
     private static final int MAX_LINES = 80;
 
     private Pages() {}
@@ -75,6 +78,22 @@ final class Pages {
         return Stream.generate(() -> new GeneratedText(cut(draws.pick(pages), draws.between(1, 2))))
                 .limit(pages.isEmpty() ? 0 : count)
                 .toList();
+    }
+
+    /** Ends such stories with an ellipsis, which makes them resemble the summary of another story, and merges some lines. */
+    static List<GeneratedText> previews(Pools pools, int count, Draws draws) {
+        return paywalls(pools, count, draws).stream()
+                .map(page -> new GeneratedText(withEllipsis(page.text(), draws)).with(draws.pick(PREVIEW_LAYOUTS)))
+                .toList();
+    }
+
+    private static LabelledText withEllipsis(LabelledText page, Draws draws) {
+        List<SyntheticParagraph> lines = new ArrayList<>(page.lines());
+        int last = lines.size() - page.footer().size() - 1;
+        if (last >= 0) {
+            lines.set(last, lines.get(last).withText(lines.get(last).text() + draws.phrase("../.../ …")));
+        }
+        return new LabelledText(page.site(), page.language(), lines, page.weights());
     }
 
     private static LabelledText cut(LabelledText page, int paragraphs) {

@@ -3,6 +3,7 @@ package org.parasift.train.news.internal.generators;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
@@ -27,6 +28,11 @@ final class Voices {
                 .generate(pools, count, draws);
     }
 
+    /** Returns the quotation that starts a line, if any, as a sentence without quotation marks. */
+    static Stream<String> quoted(SyntheticParagraph line) {
+        return QUOTED.matcher(line.text()).results().map(match -> match.group(1) + ".");
+    }
+
     private static void addComments(List<String> comments, Draft draft) {
         Draws draws = draft.draws;
         String author = draws.pick(Phrases.list("commenters"));
@@ -48,8 +54,7 @@ final class Voices {
         Draws draws = draft.draws;
         List<String> quoted = draft.host.story().stream()
                 .skip(draft.lines.size())
-                .flatMap(line -> QUOTED.matcher(line.text()).results())
-                .map(match -> match.group(1) + ".")
+                .flatMap(Voices::quoted)
                 .toList();
         if (!quoted.isEmpty()) {
             List<String> names = ShortLines.names(draws.pick(draft.host.story()).text());

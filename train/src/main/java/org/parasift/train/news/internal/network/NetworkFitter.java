@@ -67,7 +67,9 @@ final class NetworkFitter {
         initialize(layers, random);
         WordingScore wording = WordingScore.fit(samples, settings);
         NetworkFitter fitter = new NetworkFitter(embeddings, layers, wording, settings, random);
-        fitter.descend(fitter.schedule(samples));
+        fitter.descend(fitter.schedule(samples), "network");
+        new NetworkFitter(embeddings, layers, wording, settings, new SplittableRandom(settings.seed()))
+                .correct(samples);
         wording.addTo(embeddings, layers);
         return new Network(vectors, embeddings.quantized(), layers, Network.Offsets.NONE);
     }
@@ -90,7 +92,10 @@ final class NetworkFitter {
     }
 
     /** Lists the samples of all epochs. Each has the real samples, and a fraction of the others. */
-    private List<Sample> schedule(List<Sample> samples) {
+    private List<Sample> schedule(List<Sample> withCorrections) {
+        List<Sample> samples = withCorrections.stream()
+                .filter(sample -> sample.source() != Sample.Source.CORRECTION)
+                .toList();
         double fraction = settings.number("network.derived-fraction");
         List<Sample> all = new ArrayList<>();
         for (int epoch = 0; epoch < settings.integer("network.epochs"); epoch++) {
@@ -109,11 +114,26 @@ final class NetworkFitter {
         return all;
     }
 
-    /** The learning rates rise briefly, and then fall to zero. */
-    private void descend(List<Sample> schedule) {
+    /**
+     * Trains on the corrections at low rates, mixed with earlier samples. Adding them to the epochs would change unrelated
+     * decisions as much as another seed does.
+     */
+    private void correct(List<Sample> samples) {
+        List<Sample> earlier = schedule(samples);
+        int replayed = (int) (settings.number("network.corrections.replay-fraction") * earlier.size());
+        List<Sample> mixed = new ArrayList<>(earlier.subList(0, replayed));
+        samples.stream()
+                .filter(sample -> sample.source() == Sample.Source.CORRECTION)
+                .forEach(mixed::add);
+        Collections.shuffle(mixed, new Random(random.nextLong()));
+        descend(mixed, "network.corrections");
+    }
+
+    /** The learning rates rise briefly to those in a section of the settings, and then fall to zero. */
+    private void descend(List<Sample> schedule, String section) {
         Adam adam = new Adam(layers, backward.gradients, settings.floatNumber("network.lambda"));
-        float denseRate = settings.floatNumber("network.learning-rate");
-        float embeddingRate = settings.floatNumber("network.embedding-rate");
+        float denseRate = settings.floatNumber(section + ".learning-rate");
+        float embeddingRate = settings.floatNumber(section + ".embedding-rate");
         int batchSize = settings.integer("network.batch-size");
         double total =
                 schedule.stream().mapToLong(sample -> sample.units().size()).sum();

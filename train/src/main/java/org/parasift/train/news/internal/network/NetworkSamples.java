@@ -71,7 +71,7 @@ final class NetworkSamples {
     private static NetworkSamples generated(Generators generators, String name, Settings settings) {
         NetworkSamples samples = new NetworkSamples(settings, settings.seed() + name.hashCode());
         for (GeneratedText text : generators.generate(name, samples.random.split())) {
-            samples.addGenerated(text, generators.weight(name));
+            samples.addGenerated(text, generators.weight(name), Generators.isCorrection(name));
         }
         return samples;
     }
@@ -92,11 +92,15 @@ final class NetworkSamples {
         }
     }
 
-    private void addGenerated(GeneratedText generated, double weight) {
+    private void addGenerated(GeneratedText generated, double weight, boolean isCorrection) {
         boolean isDamaged = generated.scraper() == Scraper.TRUE_LINES
                 && random.nextDouble() < settings.number("network.layouts.generated-probability");
         Source source = generated.hidesCohesion() && !isDamaged ? Source.NOTICES : Source.DERIVED;
-        add(generated.text(), isDamaged ? any(DAMAGING) : generated.scraper(), source, weight);
+        add(
+                generated.text(),
+                isDamaged ? any(DAMAGING) : generated.scraper(),
+                isCorrection ? Source.CORRECTION : source,
+                weight);
     }
 
     private void addGroundTruth(NetworkData data) {

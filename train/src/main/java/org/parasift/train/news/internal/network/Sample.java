@@ -19,6 +19,8 @@ record Sample(String site, Source source, List<Unit> units) {
         DERIVED,
         /** A generated text whose boilerplate seems to fit the story, so that its wording must identify it. */
         NOTICES,
+        /** A generated text that trains only after the last epoch. */
+        CORRECTION,
         /** The ground truth of a page, whose conventions differ from the label guide. */
         GROUND_TRUTH,
         /** The same for a page whose lines a scraper has merged, of which there is no other real example. */

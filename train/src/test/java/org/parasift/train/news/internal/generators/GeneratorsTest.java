@@ -41,6 +41,8 @@ class GeneratorsTest {
             mixed-lines        story  The envoys.* Join our club
             quotations         story  .*[”»]
             voices             story  We will not give up the bridge or the river\\.
+            interviews         story  Tell .* about .*
+            previews           story  The envoys .*…
             paywalls           spam   Join our club
             written-lines      spam   Kövess minket
             english-prompts    spam   .*newsletter.*

@@ -1,0 +1,61 @@
+package org.parasift.train.news.internal.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.parasift.classify.Model;
+import org.parasift.classify.NetworkRows;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.network.Network;
+import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.generators.LabelledText;
+import org.parasift.train.news.internal.segments.Scraper;
+
+class NetworkFitterTest {
+    private static final String QUESTION = "Tell us about your harbour.";
+    private static final Settings SETTINGS = Settings.defaults()
+            .with("network.table-size", 4096)
+            .with("network.state-size", 8)
+            .with("network.batch-size", 10);
+    private static final Model PARTS = ParagraphClassifier.builtIn().model();
+    private static final SubwordVectors VECTORS =
+            NetworkRows.networkOf(PARTS).orElseThrow().vectors();
+
+    private final SampleEncoder encoder = new SampleEncoder(new NetworkRows(PARTS, VECTORS), 1);
+    private final Sample labelled = sample(SyntheticParagraph.spam(QUESTION), Sample.Source.DRAWN);
+    private final Sample correction = sample(SyntheticParagraph.own(QUESTION), Sample.Source.CORRECTION);
+
+    @Test
+    void correctionsMoveTheScoreTowardsTheirLabel() {
+        assertThat(scoreOfQuestion(100, SETTINGS)).isLessThan(scoreOfQuestion(0, SETTINGS) - 0.1);
+    }
+
+    @Test
+    void correctionsLeaveTheEpochsUnchanged() {
+        Settings frozen = SETTINGS.with("network.corrections.learning-rate", "1e-12")
+                .with("network.corrections.embedding-rate", "1e-12");
+
+        assertThat(scoreOfQuestion(100, frozen)).isCloseTo(scoreOfQuestion(0, frozen), within(1e-4));
+    }
+
+    private double scoreOfQuestion(int corrections, Settings settings) {
+        List<Sample> samples = new ArrayList<>(Collections.nCopies(corrections, correction));
+        samples.addAll(Collections.nCopies(20, labelled));
+        Network network = NetworkFitter.fit(samples, VECTORS, settings);
+        return NetworkThresholds.score(network, List.of(labelled)).get(1).logOdds();
+    }
+
+    private Sample sample(SyntheticParagraph last, Sample.Source source) {
+        LabelledText text =
+                new LabelledText("", "en", List.of(SyntheticParagraph.own("The port reopened on Monday."), last));
+        return encoder.encode(text, Scraper.TRUE_LINES, source, 1, new SplittableRandom(1))
+                .get(0);
+    }
+}
