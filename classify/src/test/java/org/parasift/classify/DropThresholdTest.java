@@ -16,7 +16,19 @@ class DropThresholdTest {
     @ParameterizedTest
     @ValueSource(doubles = {0.001, 0.1, 0.5, 0.99})
     void paragraphsAreDroppedFromTheThreshold(double threshold) {
-        ArticleCleaner cleaner = ArticleCleaner.builtIn().anyTopic().dropThreshold(threshold);
+        assertDropsFrom(threshold, ParagraphClassifier.builtIn().model());
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.001, 0.1, 0.5, 0.99})
+    void aFineTunedModelDropsFromTheThresholdToo(double threshold) {
+        FineTuning tuning = FineTuning.of(1, 0.1, new long[0], new double[0], false);
+        assertDropsFrom(threshold, ParagraphClassifier.builtIn().model().fineTuned(tuning));
+    }
+
+    private static void assertDropsFrom(double threshold, Model model) {
+        ArticleCleaner cleaner =
+                ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic().dropThreshold(threshold);
         for (Article article : ARTICLES) {
             for (Verdict verdict : cleaner.clean(article).verdicts()) {
                 assertThat(verdict.decision() == Decision.DROP).isEqualTo(verdict.probability("spam") >= threshold);

@@ -68,10 +68,10 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
     }
 
     /** A line that scores as story is dropped only because the user has lowered the threshold, so it counts as kept. */
-    private boolean isEmptied(UnitTable table) {
+    private static boolean isEmptied(UnitTable table) {
         for (int i = 0; i < table.size(); i++) {
             Unit unit = table.get(i);
-            boolean isKept = unit.decision != Decision.DROP || (isDroppedByNetwork(unit) && !unit.prediction.isSpam());
+            boolean isKept = unit.decision != Decision.DROP || (isDroppedByScore(unit) && !unit.prediction.isSpam());
             if (isKept && unit.length() > LONGEST_LABEL) {
                 return false;
             }
@@ -84,11 +84,12 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
         return IntStream.range(0, table.size()).anyMatch(i -> isDroppedByNetwork(table.get(i)));
     }
 
+    private static boolean isDroppedByScore(Unit unit) {
+        return unit.decision == Decision.DROP && unit.basis != Basis.ERROR_PAGE && unit.basis != Basis.SUBJECT;
+    }
+
     private boolean isDroppedByNetwork(Unit unit) {
-        return unit.decision == Decision.DROP
-                && unit.basis != Basis.ERROR_PAGE
-                && unit.basis != Basis.SUBJECT
-                && NetworkGuess.decides(unit, scorer);
+        return isDroppedByScore(unit) && NetworkGuess.decides(unit, scorer);
     }
 
     private boolean isDroppedOnGuess(Unit unit, Set<String> seen) {
