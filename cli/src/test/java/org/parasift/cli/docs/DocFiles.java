@@ -42,12 +42,7 @@ public final class DocFiles {
                 }
             }
         }
-        Path docExamples = Files.createDirectories(here.resolve("docs/examples"));
-        try (Stream<Path> files = Files.list(Run.PROJECT.resolve("docs/examples"))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, docExamples.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
+        Path docExamples = copyFromProject("docs/examples", here);
         List<String> sections = Files.readAllLines(docExamples.resolve("sections.csv"));
         List<String> headerless = new ArrayList<>(sections.subList(1, sections.size()));
         headerless.replaceAll(row -> row.replaceFirst(",", "\t"));
@@ -95,12 +90,7 @@ public final class DocFiles {
         Files.writeString(here.resolve("keep-ids.txt"), "scraped:1\n");
         Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
         Files.writeString(here.resolve("pages.jsonl"), pages(random, "page"));
-        Path configs = Files.createDirectories(here.resolve("train/configs"));
-        try (Stream<Path> files = Files.list(Run.PROJECT.resolve("train/configs"))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, configs.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
+        copyFromProject("train/configs", here);
         Files.writeString(here.resolve("experiment.properties"), "network.epochs = 6\n");
         Files.copy(here.resolve("article.txt"), here.resolve("news.txt"), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
@@ -108,6 +98,20 @@ public final class DocFiles {
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
                         .code())
                 .isZero();
+    }
+
+    /** Copies a folder of the project with its subfolders, and returns the copy. */
+    private static Path copyFromProject(String name, Path here) throws IOException {
+        Path source = Run.PROJECT.resolve(name);
+        Path target = here.resolve(name);
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Path copy = target.resolve(source.relativize(file));
+                Files.createDirectories(copy.getParent());
+                Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        return target;
     }
 
     /** The files that train and measure the built-in model, and the public sets of texts. */
@@ -179,7 +183,7 @@ public final class DocFiles {
                         .replace("subject", "form")
                         .replace("geopolitics", "blocks")
                         .replace("recent", "whole"));
-        for (String name : List.of("text-news", "topics/multi-pool", "languages/more-pool")) {
+        for (String name : List.of("text-news", "topics/multi-pool", "topics/world-pool", "languages/more-pool")) {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
         for (String name : List.of("languages/text-multi", "html/dev-readability", "html/dev-trafilatura")) {
