@@ -24,7 +24,7 @@ import org.parasift.train.io.Resources;
  *
  * @param title what was measured
  * @param date the start of the run in ISO 8601, UTC
- * @param commit the project's commit, followed by {@code +} if there were local changes, or {@code unknown}
+ * @param commit the project's commit, followed by {@code +} if files other than reports were changed, or {@code unknown}
  * @param cpu the CPU model
  * @param cores the cores available to the JVM
  * @param memory the machine's memory
@@ -117,8 +117,9 @@ public record RunInfo(
     /** Returns the commit of a checkout, in the form of {@link #commit}. */
     public static String readCommit(Path root) {
         String head = git(root, "rev-parse", "--short=10", "HEAD");
-        boolean dirty =
-                !git(root, "status", "--porcelain", "--untracked-files=no").isEmpty();
+        // An earlier benchmark may have replaced its report, which does not change the code.
+        boolean dirty = !git(root, "status", "--porcelain", "--untracked-files=no", "--", ":!bench/reports")
+                .isEmpty();
         return head.isEmpty() ? "unknown" : head + (dirty ? "+" : "");
     }
 
