@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.parasift.cli.Run;
+import org.parasift.cli.testing.BuiltInTrainingFiles;
 import org.parasift.cli.testing.DevelopmentFiles;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
@@ -91,7 +92,10 @@ public final class DocFiles {
         Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
         Files.writeString(here.resolve("pages.jsonl"), pages(random, "page"));
         copyFromProject("train/configs", here);
-        Files.writeString(here.resolve("experiment.properties"), "network.epochs = 6\n");
+        Files.writeString(
+                here.resolve("experiment.properties"),
+                "network.epochs = 6\n" + BuiltInTrainingFiles.FEW_GENERATED_TEXTS);
+        Files.writeString(here.resolve("few.properties"), BuiltInTrainingFiles.FEW_GENERATED_TEXTS);
         Files.copy(here.resolve("article.txt"), here.resolve("news.txt"), StandardCopyOption.REPLACE_EXISTING);
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");

@@ -46,6 +46,7 @@ class SlowDocCommands {
             Map.entry(
                     "bench endtoend(?!.*--data)",
                     "$0 --data DIR/agnews-train.csv --mb 1 --systems parasift,tribuo-words"),
+            Map.entry("train --shipped (?!.*--settings).*", "$0 --settings few.properties"),
             Map.entry("bench spark.*", "$0 --mb 1"),
             Map.entry("parasift bench (?!endtoend|spark).*", "$0 --quick"));
 

@@ -48,10 +48,10 @@ public final class BuiltInTrainingFiles {
             network.vector-size = 32
             network.state-size = 16
             network.batch-size = 50
-            """
-            + Generators.names().stream()
-                    .map(name -> "network.generators." + name + ".count = 5\n")
-                    .collect(Collectors.joining());
+            """ + generatorCounts(5);
+
+    /** Settings that suit a few hundred articles. The default counts give over 100,000 texts from any data. */
+    public static final String FEW_GENERATED_TEXTS = generatorCounts(50);
 
     private static final List<String> TOPICS = List.of("sport", "treaty", "tariff", "border");
     private static final String LABEL_HEADER = "article,paragraph,label,kind,sure\n";
@@ -61,6 +61,12 @@ public final class BuiltInTrainingFiles {
     private final Map<String, List<String>> storyOfPage = new HashMap<>();
 
     private BuiltInTrainingFiles() {}
+
+    private static String generatorCounts(int count) {
+        return Generators.names().stream()
+                .map(name -> "network.generators." + name + ".count = " + count + "\n")
+                .collect(Collectors.joining());
+    }
 
     /** Writes the data folder. */
     public static Path data(Path folder) throws IOException {

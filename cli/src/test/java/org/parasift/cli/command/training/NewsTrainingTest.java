@@ -60,7 +60,8 @@ class NewsTrainingTest {
         assumeXGBoost();
         DocFiles.data(root);
         BuiltInTrainingFiles.labels(root.resolve("train/labels"));
-        Run run = Run.in(root, "", "train", "--shipped", root);
+        Path settings = Files.writeString(root.resolve("few.properties"), BuiltInTrainingFiles.FEW_GENERATED_TEXTS);
+        Run run = Run.in(root, "", "train", "--shipped", root, "--settings", settings);
         assertTrained(run);
         assertThat(run.out()).contains("differs from the new model");
     }
