@@ -1,5 +1,7 @@
 package org.parasift.bench.report;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 
@@ -7,11 +9,15 @@ import java.util.Locale;
 final class Numbers {
     private Numbers() {}
 
-    /** Formats a number as {@code 0.034}, {@code 4.81}, {@code 48.1}, {@code 481}, {@code 4,810}. */
+    /** Formats a number as {@code 0.00147}, {@code 0.034}, {@code 4.81}, {@code 48.1}, {@code 481}, {@code 4,810}. */
     static String plain(double value) {
         double size = Math.abs(value);
         if (size == 0) {
             return "0";
+        }
+        if (size < 0.01) {
+            // Three decimals would leave at most one digit, and show 0.00152 as twice 0.00147.
+            return new BigDecimal(value, new MathContext(3)).toPlainString();
         }
         String format = size >= 99.95 ? "%,.0f" : size >= 9.995 ? "%.1f" : size >= 0.9995 ? "%.2f" : "%.3f";
         return String.format(Locale.ROOT, format, value);

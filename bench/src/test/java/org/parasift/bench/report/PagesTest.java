@@ -115,7 +115,17 @@ class PagesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"0|0", "0.0341|0.034", "0.9997|1.00", "4.806|4.81", "48.06|48.1", "99.96|100", "4806|4,806"})
+            value = {
+                "0|0",
+                "0.00004806|0.0000481",
+                "0.001468|0.00147",
+                "0.0341|0.034",
+                "0.9997|1.00",
+                "4.806|4.81",
+                "48.06|48.1",
+                "99.96|100",
+                "4806|4,806"
+            })
     void numbersHaveThreeSignificantDigits(double value, String text) {
         assertThat(Numbers.plain(value)).isEqualTo(text);
     }
