@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
@@ -34,6 +34,9 @@ import org.parasift.text.ParagraphSplitter;
 @Tag("slow")
 @Tag("ci")
 class ReleasedModelsTest {
+    static final List<String> RELEASES =
+            List.of("09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e", "d00be5e7");
+
     private static final Path ROOT = Path.of(System.getProperty("parasift.root", ".."));
 
     private static final String OFF_TOPIC = """
@@ -50,7 +53,7 @@ class ReleasedModelsTest {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e"})
+    @FieldSource("RELEASES")
     void keepsItsPredictions(String release) throws IOException, InterruptedException {
         try (InputStream expected =
                 Objects.requireNonNull(getClass().getResourceAsStream("/released-models/" + release + ".txt"))) {
@@ -61,7 +64,7 @@ class ReleasedModelsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e"})
+    @FieldSource("RELEASES")
     void isWrittenAgainWithTheSameBytes(String release) throws IOException, InterruptedException {
         byte[] stored = resource(release, "news.psm").readAllBytes();
         ByteArrayOutputStream written = new ByteArrayOutputStream();
