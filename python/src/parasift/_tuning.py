@@ -65,12 +65,9 @@ def options(command: str, small: bool) -> list[str]:
 
 
 def _heap_options(command: str, is_short: bool) -> Sequence[str]:
-    if is_short:
-        return _SMALL_HEAP_OPTIONS
-    large_pages = ["-XX:+UseTransparentHugePages"] if _large_pages_need_request() else []
     if command == "train":
-        return [*_TRAINING_OPTIONS, *large_pages]
-    return large_pages if command in _CLASSIFYING_COMMANDS else []
+        return [*_TRAINING_OPTIONS, *(["-XX:+UseTransparentHugePages"] if _large_pages_need_request() else [])]
+    return _SMALL_HEAP_OPTIONS if is_short else []
 
 
 def allows_class_cache() -> bool:

@@ -205,10 +205,8 @@ tune_heap() {
     case $run in
         short) tune -XX:MaxNewSize=32m -Xlog:gc+ergo=off:stderr ;;
         # Training allocates large arrays. Put them straight into the old generation, and grow the heap only as needed.
-        train) tune -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off:stderr ;;
-    esac
-    case $run in
-        long | train)
+        train)
+            tune -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off:stderr
             # Random access to the weights is up to 10% faster with large pages, which Linux may provide only on request.
             ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || tune -XX:+UseTransparentHugePages
             ;;
