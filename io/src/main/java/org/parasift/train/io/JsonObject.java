@@ -38,7 +38,7 @@ public record JsonObject(
 
     /** Copies the line breaks. */
     public JsonObject {
-        breaks = breaks instanceof BreaksWithParse own && own.describes(line, start, end) ? own : List.copyOf(breaks);
+        breaks = List.copyOf(breaks);
     }
 
     /** {@return the parsed object} */
@@ -48,24 +48,14 @@ public record JsonObject(
 
     /** {@return the parsed object, with null in place of a long text, which is faster than {@link #tree()}} */
     public JsonNode metadata() {
-        if (end - start < LONG_TEXT) {
-            return parse().map(ParsedJson::newTree).orElseGet(this::tree);
-        }
-        return parse().map(object -> object.newTreeWithout(start))
-                .orElseGet(() -> JsonSyntax.tree(line.substring(0, start) + "null" + line.substring(end)));
+        String json = end - start < LONG_TEXT ? line : line.substring(0, start) + "null" + line.substring(end);
+        // Arrays, such as embeddings, are converted only if they are read. A caller's own line may start with
+        // whitespace.
+        return json.startsWith("{") ? ParsedJson.ofObject(json, name -> false).tree() : JsonSyntax.tree(json);
     }
 
     /** {@return the member names that lead to the text} */
     public List<String> path() {
-        return parse().map(object -> object.pathTo(start)).orElseGet(this::scanPath);
-    }
-
-    /** Returns the parse of the reader that created this object, if it is available. */
-    private Optional<ParsedJson> parse() {
-        return breaks instanceof BreaksWithParse own ? own.parse() : Optional.empty();
-    }
-
-    private List<String> scanPath() {
         try (JsonParser parser = JsonSyntax.parser(line)) {
             List<String> path = new ArrayList<>();
             while (parser.nextToken() != null && parser.currentTokenLocation().getCharOffset() < start) {

@@ -193,7 +193,6 @@ public final class JsonReader extends DataReader {
     }
 
     private JsonObject json(String line, JsonFields.Found found, String original) {
-        List<Integer> breaks = line.equals(original) ? List.of() : breaks(original);
         return new JsonObject(
                 line,
                 found.id(),
@@ -202,7 +201,7 @@ public final class JsonReader extends DataReader {
                 found.end(),
                 objects.takeBetween(),
                 window.raw(objects.end(), objects.next()),
-                new BreaksWithParse(breaks, found.object(), found.start(), found.end()));
+                line.equals(original) ? List.of() : breaks(original));
     }
 
     /** Only for a text that has breaks: scanning every line would take a sixth of the time spent reading JSONL. */

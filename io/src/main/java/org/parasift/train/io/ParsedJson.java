@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.json.JsonTrees;
@@ -72,11 +71,6 @@ final class ParsedJson {
                 : start + scalar.length();
     }
 
-    /** Returns the whole record, to which the offsets refer. */
-    String source() {
-        return source;
-    }
-
     int start() {
         return start;
     }
@@ -121,44 +115,14 @@ final class ParsedJson {
         return members;
     }
 
-    /** Returns the member names that lead to the value at an offset. */
-    List<String> pathTo(int offset) {
-        for (Member member : members) {
-            if (member.value.start <= offset && offset < member.value.end) {
-                List<String> path = member.value.pathTo(offset);
-                path.add(0, member.name);
-                return path;
-            }
-        }
-        return new ArrayList<>();
-    }
-
-    /** Returns a shared tree, which must not be changed. */
+    /** Returns the value as a tree, which is the same one on every call. */
     JsonNode tree() {
         JsonNode known = tree;
         if (known == null) {
-            known = isObject()
-                    ? object(ParsedJson::tree)
-                    : isArray() ? array(new LazyElements(this::convert)) : convert();
+            known = isObject() ? object() : isArray() ? array(new LazyElements(this::convert)) : convert();
             tree = known;
         }
         return known;
-    }
-
-    /** Returns a tree that the caller may change. */
-    JsonNode newTree() {
-        return newTreeWithout(-1);
-    }
-
-    /** Like {@link #newTree}, with null in place of the value at an offset. */
-    JsonNode newTreeWithout(int offset) {
-        if (start == offset) {
-            return JsonNodeFactory.instance.nullNode();
-        }
-        if (isObject()) {
-            return object(value -> value.newTreeWithout(offset));
-        }
-        return isArray() ? array(new LazyElements(() -> tree().deepCopy())) : tree();
     }
 
     private JsonNode convert() {
@@ -169,10 +133,10 @@ final class ParsedJson {
         return new ArrayNode(JsonNodeFactory.instance, elements);
     }
 
-    private JsonNode object(Function<ParsedJson, JsonNode> toTree) {
+    private JsonNode object() {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         for (Member member : members) {
-            object.set(member.name, toTree.apply(member.value));
+            object.set(member.name, member.value.tree());
         }
         return object;
     }

@@ -32,22 +32,11 @@ class JsonObjectTest {
                 "{'title': 'Talks', 'paragraphs': ['TEXT', 'TEXT'], 'vector': [0.5, 1]}",
                 "{'text': {'blocks': [{'type': 'paragraph', 'text': 'TEXT'}]}}"
             })
-    void theReadersParseEqualsANewOne(String record) throws IOException {
-        for (int sentences : List.of(1, 50)) {
-            JsonObject read = read(record.replace("TEXT", "The envoys met. ".repeat(sentences)));
-            JsonObject plain = copy(read, read.line(), List.copyOf(read.breaks()));
-            assertThat(read).isEqualTo(plain).hasSameHashCodeAs(plain).hasToString(plain.toString());
-            assertThat(read.metadata())
-                    .isEqualTo(plain.metadata())
-                    .hasToString(plain.metadata().toString());
-            assertThat(read.path()).isEqualTo(plain.path());
-        }
-    }
-
-    @Test
-    void metadataIsNotParsedAgain() throws IOException {
-        JsonObject read = read(TAGGED);
-        assertThat(read.metadata().path("text").asText()).isSameAs(read.text());
+    void theMetadataOfAShortTextIsTheWholeTree(String record) throws IOException {
+        JsonObject read = read(record.replace("TEXT", "The envoys met."));
+        assertThat(read.metadata())
+                .isEqualTo(read.tree())
+                .hasToString(read.tree().toString());
     }
 
     @Test

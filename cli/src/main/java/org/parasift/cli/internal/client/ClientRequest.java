@@ -44,6 +44,7 @@ public record ClientRequest(
     public static ClientRequest in(Document.Text record, String field) {
         return record.origin()
                 .json()
+                .filter(json -> json.line().contains('"' + field + '"')) // avoids parsing again
                 .map(json -> of(json.metadata().path(field)))
                 .orElse(CLEAN);
     }
