@@ -16,6 +16,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -257,6 +258,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(
                     describe("ObjectInputStream", type -> type.isAssignableTo(java.io.ObjectInputStream.class)));
+
+    @ArchTest
+    static final ArchRule reflectionDoesNotBypassAccessChecks = noClasses()
+            .should()
+            .accessTargetWhere(
+                    JavaAccess.Predicates.target(nameMatching("setAccessible|trySetAccessible|privateLookupIn")));
 
     /** Lists the unqualified exports of the named modules. */
     private static String[] exportedPackages() {

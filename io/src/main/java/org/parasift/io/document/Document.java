@@ -466,7 +466,7 @@ public sealed interface Document {
                     rows,
                     paragraphs,
                     newPage,
-                    outline.map(PageStructure::new));
+                    outline.map(own -> new PageStructure(own::toMarkdown)));
         }
 
         /** {@return the record's text field before any markup was removed, or an empty string if it has none} */

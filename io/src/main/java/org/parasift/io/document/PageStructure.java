@@ -1,21 +1,25 @@
 package org.parasift.io.document;
 
+import java.util.function.BiFunction;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.internal.markdown.Outline;
 
 /**
  * The headings, lists, tables, links and other markup of a record that was read {@linkplain ReadOptions#withMarkdown for
  * Markdown}. {@link Document.Text#cleanedText} applies it. Immutable and thread-safe.
  */
 public final class PageStructure {
-    private final Outline outline;
+    private final BiFunction<CleanedArticle, String, String> renderer;
 
-    // PageOrigins calls this by reflection.
-    PageStructure(Outline outline) {
-        this.outline = outline;
+    /**
+     * Creates a structure. Only a reader of HTML needs this.
+     *
+     * @param renderer writes the kept text as Markdown, given the result and the page's address; must be thread-safe
+     */
+    public PageStructure(BiFunction<CleanedArticle, String, String> renderer) {
+        this.renderer = renderer;
     }
 
     String toMarkdown(CleanedArticle result, String address) {
-        return outline.toMarkdown(result, address);
+        return renderer.apply(result, address);
     }
 }
