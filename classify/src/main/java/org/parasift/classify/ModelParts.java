@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.TreeModels;
-import org.parasift.classify.internal.pipeline.Generation;
+import org.parasift.classify.internal.score.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
@@ -45,7 +45,7 @@ record ModelParts(
         @Nullable SegmentModel segments) {
     ModelParts {
         Generation generation = generation(link, scorer);
-        if (otherLanguages != null && !generation.hasLayout() && generation != Generation.NETWORK) {
+        if (otherLanguages != null && !generation.hasLayout() && !generation.isNetwork()) {
             throw new IllegalArgumentException(
                     "a model for other languages requires a news model with layout features");
         }
@@ -55,7 +55,7 @@ record ModelParts(
         if (segments != null && generation == Generation.GENERAL) {
             throw new IllegalArgumentException("a segment model requires a news model");
         }
-        boolean isNetwork = generation == Generation.NETWORK;
+        boolean isNetwork = generation.isNetwork();
         if (isNetwork && (segments == null || labels.size() != 2)) {
             throw new IllegalArgumentException("a network requires two labels and a segment model");
         }
@@ -103,7 +103,7 @@ record ModelParts(
     }
 
     private static Generation generation(Link link, Scorer scorer) {
-        return scorer instanceof NetworkScorer ? Generation.NETWORK : TreeModels.generation(link, scorer);
+        return scorer instanceof NetworkScorer network ? network.generation() : TreeModels.generation(link, scorer);
     }
 
     /** Returns the weights of a linear model or of the fine-tuning stage. */

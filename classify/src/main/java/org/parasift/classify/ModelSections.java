@@ -22,7 +22,7 @@ import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.legacy.columns.LayoutColumns;
 import org.parasift.classify.internal.network.NetworkSection;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.pipeline.Generation;
+import org.parasift.classify.internal.score.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
@@ -42,7 +42,7 @@ final class ModelSections {
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        if (model.pipeline().generation() == Generation.NETWORK) {
+        if (model.pipeline().generation().isNetwork()) {
             return 7;
         }
         if (model.segmentModel()
@@ -102,7 +102,7 @@ final class ModelSections {
             out.optional("CTXT", tree.second().map(Ensemble::nodes), TreeSection::write);
         } else if (model.scorer() instanceof NetworkScorer network) {
             out.section("NETW", to -> {
-                to.writeInt(network.generation());
+                to.writeInt(Generation.NETWORKS.indexOf(network.generation()) + 1);
                 to.writeBoolean(network.cleansOtherLanguages());
                 NetworkSection.write(network.network(), to);
             });
@@ -215,11 +215,12 @@ final class ModelSections {
 
     private static Scorer readNetwork(ModelReader from) {
         int generation = from.readInt("network generation");
-        if (generation < 1 || generation > NetworkScorer.LATEST_GENERATION) {
+        if (generation < 1 || generation > Generation.NETWORKS.size()) {
             throw new ModelFormatException("network generation " + generation + " is unknown to this version");
         }
         boolean cleansOtherLanguages = from.readChoice(2, "network languages") == 1;
-        return new NetworkScorer(NetworkSection.read(from), cleansOtherLanguages, generation);
+        return new NetworkScorer(
+                NetworkSection.read(from), cleansOtherLanguages, Generation.NETWORKS.get(generation - 1));
     }
 
     private static ModelMetadata readMetadata(ModelContainer file, int labels) {

@@ -15,9 +15,9 @@ import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.GeneralPasses;
-import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.pipeline.NetworkPasses;
 import org.parasift.classify.internal.pipeline.PassFactory;
+import org.parasift.classify.internal.score.Generation;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.TextModel;
@@ -53,9 +53,7 @@ final class Pipeline {
         boolean binary = outputs == 1 || parts.link() == Link.EITHER;
         TextModel text = new TextModel(
                 extractor,
-                generation == Generation.NETWORK
-                        ? parts.scorer()
-                        : TreeModels.withRules(parts.scorer(), parts.omitted()),
+                generation.isNetwork() ? parts.scorer() : TreeModels.withRules(parts.scorer(), parts.omitted()),
                 adjustments(parts),
                 news ? Math.min(outputs, UnitScorer.TOPIC) : outputs,
                 new OutputLayer(parts.labels(), binary, parts.link(), metadata.calibration()));
@@ -78,7 +76,7 @@ final class Pipeline {
         if (generation == Generation.GENERAL) {
             return new GeneralPasses();
         }
-        if (generation != Generation.NETWORK) {
+        if (!generation.isNetwork()) {
             return new TreePasses(generation);
         }
         if (parts.otherLanguages() != null) {

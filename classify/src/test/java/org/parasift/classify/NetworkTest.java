@@ -19,6 +19,7 @@ import org.parasift.classify.internal.network.Layers;
 import org.parasift.classify.internal.network.Network;
 import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.network.Window;
+import org.parasift.classify.internal.score.Generation;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Idf;
@@ -74,7 +75,7 @@ class NetworkTest {
 
     /** Returns the model as release 0.6.0 would have stored it. */
     static Model withoutSafeguards(Model model) {
-        return model.with(new NetworkScorer(NetworkRows.networkOf(model).orElseThrow(), true, 1));
+        return model.with(new NetworkScorer(NetworkRows.networkOf(model).orElseThrow(), true, Generation.NETWORK_1));
     }
 
     /** Returns a model that gives every unit the same spam score and kind. */

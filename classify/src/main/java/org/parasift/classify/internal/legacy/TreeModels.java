@@ -7,7 +7,7 @@ import org.parasift.classify.Link;
 import org.parasift.classify.internal.legacy.columns.LayoutColumns;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
 import org.parasift.classify.internal.legacy.pieces.PieceColumns;
-import org.parasift.classify.internal.pipeline.Generation;
+import org.parasift.classify.internal.score.Generation;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
 

@@ -10,18 +10,18 @@ import org.parasift.features.FeatureExtractor;
  * @param cleansOtherLanguages false if text that is not English is to be kept whole
  * @param generation identifies the encoder and the passes, which the structure of the network does not show
  */
-public record NetworkScorer(Network network, boolean cleansOtherLanguages, int generation) implements Scorer {
+public record NetworkScorer(Network network, boolean cleansOtherLanguages, Generation generation) implements Scorer {
     /** The generation of a newly trained network. */
-    public static final int LATEST_GENERATION = 2;
+    public static final Generation LATEST_GENERATION = Generation.NETWORK_2;
 
     /** Returns whether HTML entities are scored as their characters. */
     public boolean decodesEntities() {
-        return generation >= 2;
+        return generation != Generation.NETWORK_1;
     }
 
     /** Returns whether the rules for short items and captions apply. */
     public boolean hasSafeguards() {
-        return generation >= 2;
+        return generation != Generation.NETWORK_1;
     }
 
     @Override

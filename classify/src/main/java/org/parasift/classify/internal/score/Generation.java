@@ -1,4 +1,6 @@
-package org.parasift.classify.internal.pipeline;
+package org.parasift.classify.internal.score;
+
+import java.util.List;
 
 /**
  * The kinds of model, each with its own passes and score adjustments. A stored model must keep its predictions, so add a
@@ -21,7 +23,18 @@ public enum Generation {
     NEWS_4,
 
     /** News models of format version 7, in which one network scores every language and layout. */
-    NETWORK;
+    NETWORK_1,
+
+    /** Networks that also decode HTML entities, and have the rules for short items and captions. */
+    NETWORK_2;
+
+    /** The generations of networks. A model file stores the position in this list, counted from 1. */
+    public static final List<Generation> NETWORKS = List.of(NETWORK_1, NETWORK_2);
+
+    /** Returns whether a network scores the text. */
+    public boolean isNetwork() {
+        return NETWORKS.contains(this);
+    }
 
     /** Returns whether the model has trees with layout features. */
     public boolean hasLayout() {
@@ -30,6 +43,6 @@ public enum Generation {
 
     /** Returns whether the model has learned that a headline on its own is a story, but only as an article. */
     public boolean readsOneLineAsArticle() {
-        return this == NEWS_4 || this == NETWORK;
+        return this == NEWS_4 || isNetwork();
     }
 }
