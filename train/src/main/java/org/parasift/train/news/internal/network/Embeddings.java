@@ -40,7 +40,7 @@ final class Embeddings {
         }
     }
 
-    /** Sets the last value of a row, which updates leave at zero for the {@link WordingScore}. */
+    /** Sets the last value of a row, which updates leave at zero for the {@link NoticeScore}. */
     void setLast(int row, float value) {
         values[row * (size + 1) + size - 1] = value;
     }

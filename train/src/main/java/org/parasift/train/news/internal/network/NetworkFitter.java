@@ -33,7 +33,7 @@ final class NetworkFitter {
     private final Settings settings;
     private final SplittableRandom random;
     private final Layers layers;
-    private final WordingScore wording;
+    private final NoticeScore wording;
     private final ForwardPass forward;
     private final BackwardPass backward;
     private final NoisyInputs inputs;
@@ -43,7 +43,7 @@ final class NetworkFitter {
     private final float[] alone = new float[1];
 
     private NetworkFitter(
-            Embeddings embeddings, Layers layers, WordingScore wording, Settings settings, SplittableRandom random) {
+            Embeddings embeddings, Layers layers, NoticeScore wording, Settings settings, SplittableRandom random) {
         this.wording = wording;
         this.settings = settings;
         this.random = random;
@@ -55,7 +55,7 @@ final class NetworkFitter {
         groundTruthWeight = settings.floatNumber("network.ground-truth.spam-score-weight");
     }
 
-    /** Fits a network, and adds a {@link WordingScore} to it. */
+    /** Fits a network, and adds a {@link NoticeScore} to it. */
     static Network fit(List<Sample> samples, SubwordVectors vectors, Settings settings) {
         SplittableRandom random = new SplittableRandom(settings.seed());
         Embeddings embeddings =
@@ -65,7 +65,7 @@ final class NetworkFitter {
                 settings.integer("network.state-size"),
                 settings.integer("network.depth"));
         initialize(layers, random);
-        WordingScore wording = WordingScore.fit(samples, settings);
+        NoticeScore wording = NoticeScore.fit(samples, settings);
         NetworkFitter fitter = new NetworkFitter(embeddings, layers, wording, settings, random);
         fitter.descend(fitter.schedule(samples), "network");
         new NetworkFitter(embeddings, layers, wording, settings, new SplittableRandom(settings.seed()))

@@ -23,7 +23,7 @@ import org.parasift.train.internal.settings.Settings;
  * column of the embeddings holds the weights of the words. The last value of the first state applies the margin, as any
  * ReLU does, and each later layer copies it. {@link NetworkFitter} leaves both unused.
  */
-final class WordingScore {
+final class NoticeScore {
     private static final int[] BAGS = {EncodedUnit.WORDS, EncodedUnit.EDGES};
     private static final int EPOCHS = 4;
     private static final int NOTICE_COPIES = 3;
@@ -45,7 +45,7 @@ final class WordingScore {
     private final float margin;
     private final float weight;
 
-    private WordingScore(Settings settings) {
+    private NoticeScore(Settings settings) {
         rows = settings.integer("network.table-size");
         weights = new float[rows + settings.integer("network.vector-size")];
         margin = settings.floatNumber("network.wording.margin");
@@ -53,8 +53,8 @@ final class WordingScore {
     }
 
     /** Fits the weights by AdaGrad. */
-    static WordingScore fit(List<Sample> samples, Settings settings) {
-        WordingScore score = new WordingScore(settings);
+    static NoticeScore fit(List<Sample> samples, Settings settings) {
+        NoticeScore score = new NoticeScore(settings);
         List<Sample.Unit> units = examples(samples);
         float rate = settings.floatNumber("network.wording.learning-rate");
         float[] squares = new float[score.weights.length];

@@ -22,15 +22,15 @@ import org.parasift.train.news.internal.examples.SyntheticParagraph;
 import org.parasift.train.news.internal.generators.LabelledText;
 import org.parasift.train.news.internal.segments.Scraper;
 
-class WordingScoreTest {
+class NoticeScoreTest {
     private static final Settings SETTINGS = Settings.defaults().with("network.table-size", 4096);
     private static final Model PARTS = ParagraphClassifier.builtIn().model();
     private static final SubwordVectors VECTORS =
             NetworkRows.networkOf(PARTS).orElseThrow().vectors();
 
     private final SampleEncoder encoder = new SampleEncoder(new NetworkRows(PARTS, VECTORS), 1);
-    private final WordingScore score = WordingScore.fit(
-            Phrases.list("countries").stream().map(this::sample).toList(), SETTINGS);
+    private final NoticeScore score =
+            NoticeScore.fit(Phrases.list("countries").stream().map(this::sample).toList(), SETTINGS);
     private final List<Sample.Unit> unseen = sample("Ruritania").units();
 
     private Sample sample(String country) {
