@@ -28,7 +28,7 @@ class ConformanceTest {
     void allExamplesOfUnicode17Hold() throws IOException {
         Path file = Path.of(System.getProperty("parasift.root", ".."))
                 .resolve(System.getProperty("parasift.wordBreakTest", "../shared/unicode/WordBreakTest-17.0.0.txt"));
-        assumeTrue(System.getenv("CI") != null || Files.exists(file), "requires " + file);
+        assumeTrue(System.getProperty("parasift.wordBreakTest") != null || Files.exists(file), "requires " + file);
         int examples = 0;
         for (String line : Files.readAllLines(file)) {
             String example = line.replaceFirst("#.*", "").strip();
