@@ -26,6 +26,7 @@
     <module>io</module>
     <module>train</module>
     <module>cli</module>
+    <module>bench</module>
     <module>dist</module>
   </modules>
 
@@ -906,12 +907,9 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds the benchmarks and the libraries they compare with. -->
+    <!-- Has no effect, but build scripts for earlier releases name it. -->
     <profile>
       <id>bench</id>
-      <modules>
-        <module>bench</module>
-      </modules>
     </profile>
     <!-- Adds the Apache Spark module (500 MB of dependencies). -->
     <profile>

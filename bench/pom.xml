@@ -13,6 +13,7 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <forkCount>2</forkCount>
     <opennlp.version>2.5.6</opennlp.version>
     <notices.phase>prepare-package</notices.phase>
     <!-- Adds the licences of ICU4J and JMH. -->

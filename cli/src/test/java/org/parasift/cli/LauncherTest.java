@@ -313,7 +313,7 @@ class LauncherTest {
     void passesBenchToTheBenchmarks() throws Exception {
         Run run = launch(Map.of(), "bench", "tokenizer");
         assertThat(run.out()).isEqualTo("[" + root.toRealPath() + "/bench/target/benchmarks.jar][tokenizer]\n");
-        assertThat(builds()).containsExactly("built -B -ntp -Pbench -pl bench -am package -Dmaven.test.skip=true");
+        assertThat(builds()).containsExactly("built -B -ntp -pl bench -am package -Dmaven.test.skip=true");
     }
 
     @Test
