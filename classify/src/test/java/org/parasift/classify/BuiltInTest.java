@@ -30,6 +30,7 @@ class BuiltInTest {
     }
 
     @Test
+    @Tag("model")
     void itIsSmallAndDecidesOnSpam() {
         Model model = ParagraphClassifier.builtIn().model();
         assertThat(ModelFile.bytes(model)).hasSizeLessThan(MAX_BYTES);
@@ -67,6 +68,7 @@ class BuiltInTest {
 
     /** Lists the permitted training files. Label files contain no text. */
     @Test
+    @Tag("model")
     void itWasTrainedOnPermittedDataOnly() {
         Set<String> permitted = Set.of(
                 "articles-dev.csv",
@@ -110,12 +112,40 @@ class BuiltInTest {
                 "selected/english/html-more.csv",
                 "selected/english/news-pool.csv",
                 "selected/english/text-news.csv",
+                "languages.txt",
+                "multi-pool.jsonl.xz",
+                "more-pool.jsonl.xz",
+                "world-pool.jsonl.xz",
+                "sib200-train.jsonl.xz",
+                "text-multi.jsonl.xz",
+                "scraped-dev.jsonl.xz",
+                "dev-readability.csv",
+                "dev-trafilatura.csv",
+                "html-more.csv",
+                "text-multi.csv",
+                "text-news.csv",
+                "other-languages.csv",
+                "harvested/notices.csv",
+                "written.txt",
+                "briefs.jsonl",
+                "world-briefs.jsonl",
+                "languages/drawn/more-pool.csv",
+                "languages/drawn/multi-pool.csv",
+                "languages/drawn/text-multi.csv",
+                "languages/drawn/text-news.csv",
+                "selected/other-languages/dev-readability.csv",
+                "selected/other-languages/dev-trafilatura.csv",
+                "selected/other-languages/html-more.csv",
+                "selected/other-languages/multi-pool.csv",
+                "selected/other-languages/text-multi.csv",
+                "selected/other-languages/text-news.csv",
                 // Read only for the sites and articles to exclude.
+                "test-sites.txt",
                 "recent/test.csv");
-        String hash = "data.sha256.";
+        String hash = ".sha256.";
         assertThat(ParagraphClassifier.builtIn().model().manifest().keySet().stream()
-                        .filter(key -> key.startsWith(hash))
-                        .map(key -> key.substring(hash.length())))
+                        .filter(key -> key.contains(hash))
+                        .map(key -> key.substring(key.indexOf(hash) + hash.length())))
                 .isNotEmpty()
                 .isSubsetOf(permitted);
     }
