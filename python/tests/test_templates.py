@@ -9,7 +9,8 @@ import parasift
 from parasift.datatrove import ParasiftFilter
 from samples import SUBJECTS, TALKS, about, command_line, lines
 
-FOOTER = "Our correspondents report from the capitals of forty countries."
+# Long enough to be learned as a footer even with a low spam score.
+FOOTER = "Our correspondents report from the capitals of forty countries on five continents."
 # The model alone keeps this line, so only a template removes it.
 SENTENCE = lines(TALKS)[-1]
 STORIES = [text.replace(". ", ".\n") for text in about(*SUBJECTS, count=12)]

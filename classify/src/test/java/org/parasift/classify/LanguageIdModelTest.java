@@ -98,7 +98,8 @@ class LanguageIdModelTest {
                 "> Please share this message and follow us on Twitter.\n"
             })
     void everyLineOfAQuotationStays(String quotation) {
-        assertThat(cleaner.clean(HINDI + quotation).text()).isEqualTo(HINDI + quotation);
+        assertThat(StoredNetwork.cleaner().anyTopic().clean(HINDI + quotation).text())
+                .isEqualTo(HINDI + quotation);
     }
 
     @Test

@@ -139,7 +139,11 @@ class MarkdownCleaningTest {
     @Test
     void aListItemKeepsItsMarker() {
         String items = "1. %s" + END + "\n2. Both armies will withdraw their armoured units from the frontier.";
-        assertThat(clean(LEAD + items.formatted("ADVERTISEMENT "))).isEqualTo(LEAD + items.formatted(""));
+        assertThat(StoredNetwork.cleaner()
+                        .anyTopic()
+                        .clean(LEAD + items.formatted("ADVERTISEMENT "))
+                        .text())
+                .isEqualTo(LEAD + items.formatted(""));
     }
 
     @Test

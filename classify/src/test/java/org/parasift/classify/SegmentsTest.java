@@ -144,7 +144,12 @@ class SegmentsTest {
                 "Los dos países libraron una breve guerra en 1995 y firmaron la paz tres años después, con la mediación de Brasil.");
         String text =
                 join(" ", story, "Suscríbete a nuestro boletín y recibe cada mañana las noticias más importantes.");
-        assertThat(cleaner.dropThreshold(0.5).clean(text).text()).isEqualTo(join(" ", story));
+        assertThat(StoredNetwork.cleaner()
+                        .anyTopic()
+                        .dropThreshold(0.5)
+                        .clean(text)
+                        .text())
+                .isEqualTo(join(" ", story));
     }
 
     @ParameterizedTest
@@ -177,8 +182,17 @@ class SegmentsTest {
             })
     void neverRemovesPartOfASentence(String sentence) {
         for (String separator : List.of(" ", "\n")) {
-            String rest = cleaner.clean(join(separator, STORY) + " " + sentence).text();
-            assertThat(rest).isIn(join(separator, STORY), join(separator, STORY) + " " + sentence);
+            String text = join(separator, STORY) + " " + sentence;
+            CleanedArticle result = cleaner.clean(text);
+
+            // One segment gets one decision, whatever the model thinks of the sentence.
+            assertThat(result.segments())
+                    .map(segment -> text.substring(
+                            segment.paragraph().start(), segment.paragraph().end()))
+                    .last()
+                    .asString()
+                    .endsWith(sentence);
+            assertThat(result.text()).isIn(join(separator, STORY), text);
         }
     }
 

@@ -26,7 +26,7 @@ class TemplateLearnerTest {
     private static final List<String> NAMES = List.of("Ann Lee", "Bo Chan", "Carl Diaz", "Eva Roth", "Omar Haddad");
 
     private static SiteTemplates learn(List<List<String>> stories) throws IOException {
-        return TemplateLearner.builtIn()
+        return TemplateLearner.of(StoredNetwork.classifier())
                 .learn(sink -> stories.forEach(story -> sink.add(SITE, Article.of("", story))))
                 .templates();
     }
@@ -46,7 +46,7 @@ class TemplateLearnerTest {
     @Test
     void aFooterThatReadsLikeNewsIsRemovedWithItsCount() throws IOException {
         List<List<String>> stories = with(Briefs.stories(30, "."), 28, 3, i -> FOOTER);
-        ArticleCleaner cleaner = ArticleCleaner.builtIn().anyTopic().withTemplates(learn(stories));
+        ArticleCleaner cleaner = StoredNetwork.cleaner().anyTopic().withTemplates(learn(stories));
         CleanedArticle cleaned = cleaner.forSite(() -> SITE).clean(Article.of("", stories.get(0)));
         assertThat(cleaned.isRemoved(3)).isTrue();
         assertThat(cleaned.removed())
@@ -62,7 +62,7 @@ class TemplateLearnerTest {
         SiteTemplates templates = learn(with(Briefs.stories(15, "."), 15, 3, credit));
         List<String> unseen = new ArrayList<>(Briefs.about("Sudan").subList(0, 3));
         unseen.add("Li Wei wrote this piece for our edition of 30 December 2026.");
-        CleanedArticle cleaned = ArticleCleaner.builtIn()
+        CleanedArticle cleaned = StoredNetwork.cleaner()
                 .anyTopic()
                 .withTemplates(templates)
                 .forSite(() -> SITE)
@@ -92,7 +92,7 @@ class TemplateLearnerTest {
 
         List<String> quoting = new ArrayList<>(Briefs.about("Sudan").subList(0, 3));
         quoting.add(1, SUBSCRIBE);
-        CleanedArticle cleaned = ArticleCleaner.builtIn()
+        CleanedArticle cleaned = StoredNetwork.cleaner()
                 .anyTopic()
                 .withTemplates(templates)
                 .forSite(() -> SITE)
@@ -111,7 +111,7 @@ class TemplateLearnerTest {
                 .extracting(Template::line, Template::articles)
                 .containsExactly(tuple("Our members pay for this newsletter.", 20));
         ArticleCleaner cleaner =
-                ArticleCleaner.builtIn().anyTopic().withTemplates(templates).forSite(() -> SITE);
+                StoredNetwork.cleaner().anyTopic().withTemplates(templates).forSite(() -> SITE);
         assertThat(cleaner.clean(Article.of("", stories.get(0))).template(3)).isPresent();
     }
 
@@ -168,7 +168,7 @@ class TemplateLearnerTest {
         List<String> story = new ArrayList<>(Briefs.about("Sudan").subList(0, 3));
         story.add("Read also: [Our guide to the talks](https://ledger.example/guide)");
         ArticleCleaner cleaner =
-                ArticleCleaner.builtIn().anyTopic().withTemplates(templates).forSite(() -> SITE);
+                StoredNetwork.cleaner().anyTopic().withTemplates(templates).forSite(() -> SITE);
         assertThat(cleaner.clean(Article.of("", story)).isRemoved(3)).isFalse();
     }
 
@@ -184,7 +184,7 @@ class TemplateLearnerTest {
         String broken = String.join("\n", stories.get(0).subList(0, 3))
                 + "\nThe plan was drafted by the\nEuropean Commission\n,\nwhich wants the talks to resume.\n";
         ArticleCleaner cleaner =
-                ArticleCleaner.builtIn().anyTopic().withTemplates(templates).forSite(() -> SITE);
+                StoredNetwork.cleaner().anyTopic().withTemplates(templates).forSite(() -> SITE);
         assertThat(cleaner.clean(broken).text()).isEqualTo(broken);
     }
 
@@ -318,7 +318,7 @@ class TemplateLearnerTest {
         with(stories, 20, 0, i -> "By " + NAMES.get(i % 5));
         List<Template> expected = learn(stories).list();
         Collections.shuffle(stories, new Random(1));
-        TemplateLearner.Result parallel = TemplateLearner.builtIn()
+        TemplateLearner.Result parallel = TemplateLearner.of(StoredNetwork.classifier())
                 .learn(sink -> stories.parallelStream().forEach(story -> sink.add(SITE, Article.of("", story))));
         assertThat(parallel.templates().list()).hasSizeGreaterThan(2).isEqualTo(expected);
     }

@@ -33,7 +33,8 @@ class ScrapedTextTest {
                 a,2,spam,blurb,yes
                 a,3,spam,promo,yes
                 """);
-        ScoreReport report = new ScrapedText(data, labels).report(Map.of("Parasift", ArticleCleaner.builtIn()));
+        ScoreReport report = new ScrapedText(data, labels)
+                .report(Map.of("Parasift", ArticleCleaner.builtIn().drop("nuestro boletín")));
         assertThat(report.finding()).contains("0.667", "100.0%");
         assertThat(report.tables().get(1).markdown()).contains("| Spanish | 1 | 2 | 1 | 2 | 0 |");
     }

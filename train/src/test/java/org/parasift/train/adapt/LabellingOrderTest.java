@@ -2,6 +2,8 @@ package org.parasift.train.adapt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +11,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Sketches;
@@ -27,15 +31,28 @@ class LabellingOrderTest {
     private static final Article PUZZLE =
             Article.of("puzzle", List.of(STORY, "Puzzle corner", "Last answer: seven bridges"));
 
+    private static final ParagraphClassifier CLASSIFIER = storedNetwork();
+
+    /** Reads the built-in model of release 0.7.0, because another model may be sure of the lines above. */
+    private static ParagraphClassifier storedNetwork() {
+        ProcessBuilder git = new ProcessBuilder(
+                "git", "show", "d00be5e7:classify/src/main/resources/org/parasift/classify/news.psm");
+        try (InputStream in = git.start().getInputStream()) {
+            return ParagraphClassifier.of(ModelFile.read(in));
+        } catch (IOException | ModelFormatException withoutHistory) {
+            return ParagraphClassifier.builtIn();
+        }
+    }
+
     private static List<String> order(List<Article> articles, Set<Integer> labelled) {
-        return LabellingOrder.of(ParagraphClassifier.builtIn(), articles, labelled).stream()
+        return LabellingOrder.of(CLASSIFIER, articles, labelled).stream()
                 .map(article -> articles.get(article).id())
                 .toList();
     }
 
     private static double doubt(Article article) {
         ToDoubleFunction<Double> doubt = spam -> 1 - Math.abs(2 * spam - 1);
-        return ParagraphClassifier.builtIn().classify(article).stream()
+        return CLASSIFIER.classify(article).stream()
                 .mapToDouble(verdict -> doubt.applyAsDouble(verdict.probability("spam")))
                 .max()
                 .orElse(0);
@@ -69,8 +86,7 @@ class LabellingOrderTest {
                         "Министры двух стран заявили в понедельник, что переговоры о границе завершились.",
                         "Читайте также"));
         List<Article> articles = List.of(russian, SURE, MUG);
-        ParagraphClassifier english =
-                ParagraphClassifier.of(ParagraphClassifier.builtIn().model().keepOtherLanguages());
+        ParagraphClassifier english = ParagraphClassifier.of(CLASSIFIER.model().keepOtherLanguages());
         assertThat(LabellingOrder.of(english, articles, Set.of())).containsExactly(2, 1, 0);
         assertThat(LabellingOrder.of(english, articles, Set.of(0))).containsExactly(2, 1);
         assertThat(order(List.of(russian, SURE), Set.of())).containsExactly("russian", "sure");
@@ -85,7 +101,7 @@ class LabellingOrderTest {
                         "Puzzle corner",
                         "The mug of the week"));
         List<Article> articles = List.of(SURE, known);
-        Model model = ParagraphClassifier.builtIn().model();
+        Model model = CLASSIFIER.model();
         assertThat(LabellingOrder.of(ParagraphClassifier.of(model), articles, Set.of()))
                 .containsExactly(1, 0);
         Model trained = model.withManifest(

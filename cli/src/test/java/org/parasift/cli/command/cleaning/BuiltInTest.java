@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
@@ -40,6 +41,7 @@ class BuiltInTest {
 
     /** It has never seen the seeds, so they guard it. */
     @Test
+    @Tag("model")
     void theSeedsStayAndTheirSpamGoesTheBlurbIncluded() {
         String verdicts = Run.in(fresh, "", "classify", Run.SEEDS).out();
         assertThat(verdicts.lines().filter(line -> !line.contains(",DROP,")))
@@ -81,6 +83,7 @@ class BuiltInTest {
 
     /** What a page has most of is not what its article is about. */
     @Test
+    @Tag("model")
     void aShortArticleStaysAboveManyHeadlinesOnOtherTopics() throws IOException {
         List<String> paragraphs = new ArrayList<>(
                 List.of(

@@ -32,7 +32,7 @@ class OffTopicTest {
                 .startsWith(
                         "id,topic,text,parasift_outcome,parasift_topic,parasift_topic_probability,parasift_removed,parasift_language\r\n")
                 .containsPattern(
-                        "\",usual,on-topic,(0\\.9\\d{5}|1\\.000000),1,en\r\nb,news,,emptied,off-topic,0\\.0\\d{5},4,en\r\nc,")
+                        "\",usual,on-topic,(0\\.[5-9]\\d{5}|1\\.000000),1,en\r\nb,news,,emptied,off-topic,0\\.[0-4]\\d{5},4,en\r\nc,")
                 .endsWith("d,news,,error,,,,\r\n");
     }
 

@@ -65,7 +65,7 @@ class TemplateOptionsTest {
 
     @Test
     void singleLinesAreMatchedByTemplatesForEverySite() throws IOException {
-        String line = "The government and the opposition have both praised the work of this newsroom.";
+        String line = "The foreign ministers of Peru and Ecuador signed a border agreement in Lima on Monday.";
         Files.writeString(templates, "line,decision\n" + line + ",drop\n");
         assertThat(Run.in(root, line, "classify", "-", "--from=lines", "--to=labels")
                         .out())

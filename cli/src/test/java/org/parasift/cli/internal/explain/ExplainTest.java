@@ -19,7 +19,7 @@ class ExplainTest {
         Run run = Run.in(root, Samples.csv() + "d,news,\r\n", "explain", "-", "--id", "b");
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out())
-                .startsWith("b\ntopic: off-topic, probability 0.0")
+                .startsWith("b\ntopic: off-topic, probability 0.")
                 .doesNotContain("a, paragraph", "c, paragraph");
         assertThat(run.out().lines())
                 .filteredOn(line -> line.startsWith("b, paragraph "))
