@@ -28,6 +28,9 @@ record DocCommand(Path page, int line, String text, List<String> shown) {
     private static final Pattern WITHIN_TEXT =
             Pattern.compile("`(" + PROGRAM + " (?:-|[^`\\s]+ )[^`]*|\\./mvnw \\w+|" + OTHERS + ")`(?!])");
 
+    /** A decimal number, or a reason in an explanation with its contribution. */
+    static final Pattern FIGURE = Pattern.compile("(?:[+-]\\d+\\.\\d+  .*]|\\d+\\.\\d+)");
+
     static Stream<DocCommand> all() throws IOException {
         List<DocCommand> commands = new ArrayList<>();
         for (Path page : DocsTest.pages().toList()) {
@@ -72,6 +75,11 @@ record DocCommand(Path page, int line, String text, List<String> shown) {
     boolean isSlow() {
         return text.matches(
                 "(\\./mvnw|git|java|for|spark-submit|\\S+\\.sh) .*|.*(parasift (bench|spark) |\\bDIR\\b).*");
+    }
+
+    /** Whether the output shown has figures that change with the built-in model. */
+    boolean showsBuiltInFigures() {
+        return !text.contains(".psm") && shown.stream().anyMatch(FIGURE.asPredicate());
     }
 
     /** A shell for a command, in a folder that {@link DocFiles} has filled. */

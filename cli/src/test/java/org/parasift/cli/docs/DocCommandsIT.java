@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,6 +50,10 @@ class DocCommandsIT {
                 .filter(command -> !command.isSlow() && !command.page().endsWith("README.md"));
     }
 
+    static Stream<DocCommand> figuresAreThoseOfTheBuiltInModel() throws IOException {
+        return DocCommand.all().filter(command -> !command.isSlow() && command.showsBuiltInFigures());
+    }
+
     @BeforeAll
     static void needsAShell() {
         assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "needs bash");
@@ -66,17 +71,31 @@ class DocCommandsIT {
     @MethodSource
     @Tag("slow")
     void readmeCommandWorks(DocCommand command) throws Exception {
-        run(command);
+        run(command, command.showsBuiltInFigures() ? DocCommandsIT::withAnyFigures : Pattern::quote);
     }
 
     @Tag("slow")
     @ParameterizedTest
     @MethodSource
     void guideCommandWorks(DocCommand command) throws Exception {
-        run(command);
+        run(command, command.showsBuiltInFigures() ? DocCommandsIT::withAnyFigures : Pattern::quote);
     }
 
-    private static void run(DocCommand command) throws Exception {
+    @Tag("slow")
+    @Tag("model")
+    @ParameterizedTest
+    @MethodSource
+    void figuresAreThoseOfTheBuiltInModel(DocCommand command) throws Exception {
+        run(command, Pattern::quote);
+    }
+
+    private static String withAnyFigures(String shown) {
+        return Stream.of(DocCommand.FIGURE.split(shown, -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(DocCommand.FIGURE.pattern()));
+    }
+
+    private static void run(DocCommand command, UnaryOperator<String> toRegex) throws Exception {
         Path here = folder.resolve(command.page().getFileName());
         if (!Files.exists(here)) {
             Files.createSymbolicLink(
@@ -112,7 +131,7 @@ class DocCommandsIT {
             String[] parts = String.join("\n", command.shown()).strip().split("…", -1);
             assertThat(Files.readString(out).strip())
                     .as("%s%n%s", command, Files.readString(err))
-                    .matches(Stream.of(parts).map(Pattern::quote).collect(Collectors.joining("(?s:.*)")));
+                    .matches(Stream.of(parts).map(toRegex).collect(Collectors.joining("(?s:.*)")));
         }
     }
 
