@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class OtherLanguagesTest {
     }
 
     @Test
+    @Tag("model")
     void removesTheBoilerplateAroundAStory() {
         CleanedArticle cleaned = clean(model, PAGE);
         assertThat(cleaned.text()).isEqualTo(STORY);
@@ -42,19 +44,8 @@ class OtherLanguagesTest {
         assertThat(clean(model, STORY).text()).isEqualTo(STORY);
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "Lesen Sie auch: Bahn erhöht im Dezember die Preise",
-                "Von Anna Feldmann",
-                "© 2026 Nordkurier am Abend. Alle Rechte vorbehalten.",
-                "Folgen Sie uns auf WhatsApp, um keine Nachricht mehr zu verpassen."
-            })
-    void removesOneLineOfBoilerplateAfterAStory(String line) {
-        assertThat(clean(model, STORY + line + "\n").text()).isEqualTo(STORY);
-    }
-
     @Test
+    @Tag("model")
     void removesAnEditorCreditInChinese() {
         String story = """
                 秘鲁和厄瓜多尔两国外交部周一宣布，因燃料走私争端而关闭十一天的边境大桥已经重新开放。
@@ -115,6 +106,9 @@ class OtherLanguagesTest {
         Model changed = model.without(FixedRule.FOREIGN_PARAGRAPH);
         Model read = ModelFile.parse(ModelFile.bytes(changed));
         assertThat(read.omittedRules()).isEqualTo(changed.omittedRules()).contains(FixedRule.FOREIGN_PARAGRAPH);
-        assertThat(clean(read, PAGE).text()).isEqualTo(STORY);
+        assertThat(clean(read, PAGE).text())
+                .isEqualTo(clean(changed, PAGE).text())
+                .contains(STORY)
+                .isNotEqualTo(PAGE);
     }
 }

@@ -3,6 +3,7 @@ package org.parasift.classify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,12 @@ class RepeatsTest {
             Peru accuses Ecuador of tolerating the gangs that smuggle fuel across the river, which Quito denies.
             """;
 
+    private static final String STORY = """
+            Peru and Ecuador reopen their border after a dispute over smuggled fuel
+            Peru and Ecuador have reopened the border bridge at Huaquillas, the foreign ministries of both countries said on Monday.[1]
+            Lima accuses its neighbour of ignoring gangs that carry cheap fuel across the river at night, which Quito denies.[2]
+            The two countries fought a short war over the frontier in 1995 and signed a peace treaty three years later.
+            """;
     private static final String SPANISH = """
             Perú y Ecuador reabrieron el lunes el puente de Huaquillas, cerrado desde hacía once días.
             Lima acusa a Quito de tolerar el contrabando de combustible en la frontera.
@@ -73,5 +80,18 @@ class RepeatsTest {
     @Test
     void leavesOtherLanguagesWholeOnRequest() {
         assertThat(cleaner.keepOtherLanguages().clean(SPANISH + SPANISH).text()).isEqualTo(SPANISH + SPANISH);
+    }
+
+    @Test
+    @Tag("model")
+    void dropsTheCopiesOfARepeatedBlock() {
+        String block = "Residents of the border towns have waited for days to buy petrol at the market.\n";
+        assertThat(cleaner.clean(STORY + block.repeat(30)).text()).isIn(STORY, STORY + block);
+    }
+
+    @Test
+    void dropsARepeatThatMeansNothingNew() {
+        String lead = STORY.lines().toList().get(2) + "\n";
+        assertThat(cleaner.clean(STORY + lead).text()).isEqualTo(STORY);
     }
 }

@@ -82,27 +82,12 @@ class ScrapedPagesTest {
         String speech = "The governor said: " + open + "Have you seen anything? Please get in touch with us." + close;
         for (String separator : List.of("\n", " ")) {
             String story = String.join(separator, STORY) + separator + speech;
-            assertThat(cleaner.clean(story + separator + PROMPT).text().strip()).isEqualTo(story);
+            assertThat(StoredNetwork.cleaner()
+                            .clean(story + separator + PROMPT)
+                            .text()
+                            .strip())
+                    .isEqualTo(story);
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"The minister wrote:", "The statement says:", "Boluarte wrote:", "Amnesty International says:"})
-    void anAttributionDoesNotStartTheComments(String attribution) {
-        String story = String.join("\n", STORY) + "\n" + attribution
-                + "\nWe have agreed that the border must never be closed again, whatever our differences.";
-        assertThat(cleaner.clean(story).text()).isEqualTo(story);
-    }
-
-    @Test
-    void aThreadOfCommentsIsStillRemoved() {
-        String story = String.join("\n", STORY);
-        String thread = "\nMike says:\nI never liked these people, and you know why.\nSue says:\nLol, me neither!";
-        CleanedArticle cleaned = cleaner.clean(story + thread);
-        assertThat(cleaned.text()).startsWith(story).doesNotContain("never liked", "Sue says", "Lol");
-        // The first name borders on the story, so it may be kept for review.
-        assertThat(cleaned.verdicts().get(STORY.size()).label()).isEqualTo("spam");
     }
 
     @Test

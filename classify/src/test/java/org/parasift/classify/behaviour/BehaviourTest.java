@@ -7,11 +7,13 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
 
 /** Tests the built-in model, or the one that {@code -Dparasift.behaviourModel=FILE} names. */
+@Tag("model")
 class BehaviourTest {
     private static final Path ROOT = Path.of(System.getProperty("parasift.root", ".."));
     private static final int FAILURES_SHOWN = 20;

@@ -1,6 +1,10 @@
 package org.parasift.classify.behaviour;
 
+import static org.parasift.classify.behaviour.Samples.examples;
+import static org.parasift.classify.behaviour.Samples.passages;
+
 import java.util.List;
+import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
 
 /**
@@ -12,8 +16,13 @@ public final class Behaviours {
 
     private Behaviours() {}
 
-    /** Measures every behaviour with the cleaner's topic filter turned off. Does not require JUnit. */
+    /** Measures every behaviour. Does not require JUnit. */
     public static List<Result> measure(ArticleCleaner cleaner) {
+        return Stream.concat(onAnyTopic(cleaner).stream(), onPassages(cleaner).stream())
+                .toList();
+    }
+
+    private static List<Result> onAnyTopic(ArticleCleaner cleaner) {
         Checks check = new Checks(cleaner.anyTopic());
         List<Sample> englishLong = Samples.englishPrompts(ALL_LINES);
         List<Sample> englishShort = Samples.englishPrompts(3);
@@ -50,5 +59,41 @@ public final class Behaviours {
                 check.reportsErrorPages("error pages are reported", 0.85, Samples.wholeTexts("error-pages")),
                 check.invariant("name, place or weekday changes no prompt", Goal.REMOVE_BOILERPLATE, 0.97, words),
                 check.invariant("one more sentence changes no prompt", Goal.REMOVE_BOILERPLATE, 0.97, longer));
+    }
+
+    /** Each rate is what the built-in model of 0.7.0 earns, less one text, so that no single text rejects a model. */
+    private static List<Result> onPassages(ArticleCleaner cleaner) {
+        Checks check = new Checks(cleaner);
+        Checks anyTopic = new Checks(cleaner.anyTopic());
+        Checks wholeLines = new Checks(cleaner.wholeLines());
+        List<Sample> endings = Stream.of("mixed lines", "short endings", "lookalikes")
+                .flatMap(section -> passages(section).stream())
+                .map(Sample::forWholeLines)
+                .toList();
+        List<Sample> flattenedSpeech =
+                passages("speech").stream().map(Sample::onOneLine).toList();
+        return List.of(
+                check.cleans("story in a line with a prompt stays", Goal.KEEP_STORY, 0.95, passages("mixed lines")),
+                check.cleans("short last lines stay", Goal.KEEP_STORY, 0.95, passages("short endings")),
+                check.cleans("story that resembles boilerplate stays", Goal.KEEP_STORY, 0.9, passages("lookalikes")),
+                wholeLines.cleans("last lines stay in whole-line mode", Goal.KEEP_STORY, 0.98, endings),
+                check.cleans("datelines and openings stay", Goal.KEEP_STORY, 0.9, passages("below the headline")),
+                anyTopic.cleans("columns in the first person stay", Goal.KEEP_STORY, 0.87, passages("columns")),
+                check.cleans("attributed statements stay", Goal.KEEP_STORY, 0.91, passages("attributions")),
+                check.cleans("quoted prompts stay", Goal.KEEP_STORY, 0.94, passages("speech")),
+                check.cleans("quoted prompts stay in a text on one line", Goal.KEEP_STORY, 0.94, flattenedSpeech),
+                check.cleans(
+                        "sentences with inner punctuation stay", Goal.KEEP_STORY, 0.8, passages("inner punctuation")),
+                check.cleans("briefs stay", Goal.KEEP_STORY, 0.95, passages("briefs")),
+                check.cleans("notices in prose go", Goal.REMOVE_BOILERPLATE, 0.58, passages("notices in prose")),
+                check.cleans("comments go", Goal.REMOVE_BOILERPLATE, 0.6, passages("comments")),
+                // The first name borders on the story, so by default it may be kept for review.
+                new Checks(cleaner.dropThreshold(0.5))
+                        .removes("first commenter's name is spam", 0.83, passages("first commenters")),
+                check.cleans("database fields go", Goal.REMOVE_BOILERPLATE, 0.62, passages("database fields")),
+                anyTopic.cleans("German footers go", Goal.REMOVE_BOILERPLATE, 0.8, passages("German footers")),
+                check.cleans("lone prompts go", Goal.REMOVE_BOILERPLATE, 0.9, examples("common", "prompts")),
+                anyTopic.reportsErrorPages("short error pages are reported", 0.62, passages("error pages")),
+                anyTopic.reportsErrorPages("lone HTTP errors are reported", 0.87, examples("common", "error pages")));
     }
 }

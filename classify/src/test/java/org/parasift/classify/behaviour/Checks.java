@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 
 /** Cleans samples and counts the mistakes. A line that is only partly removed is neither kept nor removed. */
@@ -34,13 +36,25 @@ final class Checks {
         return checkLines(name, Goal.REMOVE_BOILERPLATE, rate, samples);
     }
 
+    /** Checks each text, which fails if any of its lines does. */
+    Result cleans(String name, Goal goal, double rate, List<Sample> samples) {
+        List<String> failures = new ArrayList<>();
+        for (Sample sample : samples) {
+            Stream.of(Goal.values())
+                    .flatMap(each -> checkLines(name, each, 1, List.of(sample)).failures().stream())
+                    .findFirst()
+                    .ifPresent(failures::add);
+        }
+        return new Result(name, goal, rate, samples.size(), failures);
+    }
+
     /** Checks the outcome of each text. */
     Result reportsErrorPages(String name, double rate, List<Sample> samples) {
         List<String> failures = new ArrayList<>();
         for (Sample sample : samples) {
-            Outcome outcome = cleaner.clean(sample.text()).outcome();
-            if (outcome != Outcome.ERROR_PAGE) {
-                failures.add(outcome + ": " + describe(sample, 0));
+            CleanedArticle cleaned = cleaner.clean(sample.text());
+            if (cleaned.outcome() != Outcome.ERROR_PAGE || !cleaned.text().isEmpty()) {
+                failures.add(cleaned.outcome() + ": " + describe(sample, 0));
             }
         }
         return new Result(name, Goal.REMOVE_BOILERPLATE, rate, samples.size(), failures);
@@ -111,6 +125,6 @@ final class Checks {
     }
 
     private static String describe(Sample sample, int line) {
-        return Sample.withoutPrefix(sample.lines().get(line)) + " [" + sample.name() + "]";
+        return Sample.withoutPrefix(sample.lines().get(line)).strip() + " [" + sample.name() + "]";
     }
 }

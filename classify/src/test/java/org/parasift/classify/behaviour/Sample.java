@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Holds a labelled text. A line is story unless it starts with {@code DROP} (boilerplate) or {@code ANY} (not checked).
@@ -24,6 +25,16 @@ record Sample(String name, List<String> lines, String separator) {
 
     Sample(String name, List<String> lines) {
         this(name, lines, "\n");
+    }
+
+    /** Splits a text after each ␊ (line break) and ␠ (space), so that parts of a line can have their own prefixes. */
+    static Sample parse(String name, String text) {
+        return new Sample(
+                name,
+                Stream.of(text.split("(?<=[␊␠])"))
+                        .map(part -> part.replace('␊', '\n').replace('␠', ' '))
+                        .toList(),
+                "");
     }
 
     static String withoutPrefix(String line) {
@@ -64,6 +75,22 @@ record Sample(String name, List<String> lines, String separator) {
 
     Sample withBlankLines() {
         return new Sample(name + ", blank lines", lines, "\n\n");
+    }
+
+    /** Stops checking the boilerplate that follows other text in its line, which a cleaner of whole lines keeps. */
+    Sample forWholeLines() {
+        List<String> parts = new ArrayList<>(lines);
+        for (int i = 1; i < size(); i++) {
+            if (parts.get(i).startsWith(DROP) && parts.get(i - 1).endsWith(" ")) {
+                parts.set(i, ANY + parts.get(i));
+            }
+        }
+        return new Sample(name, parts, separator);
+    }
+
+    Sample onOneLine() {
+        return new Sample(
+                name, lines.stream().map(line -> line.replace('\n', ' ')).toList(), separator.replace('\n', ' '));
     }
 
     Sample withNote(String note) {

@@ -95,6 +95,25 @@ final class Samples {
                 .toList();
     }
 
+    /** Reads a section in the format that {@code passages.txt} describes. */
+    static List<Sample> examples(String tableName, String section) {
+        Table table = Table.read(tableName);
+        List<String> lines = table.section(section);
+        List<Sample> samples = new ArrayList<>();
+        for (String example : lines.subList(1, lines.size())) {
+            String text = lines.get(0).replace("{example}", example);
+            for (Sample slot : table.samples("{")) {
+                text = text.replace(slot.name(), String.join("␊", slot.lines()));
+            }
+            samples.add(Sample.parse(example, text));
+        }
+        return samples;
+    }
+
+    static List<Sample> passages(String section) {
+        return examples("passages", section);
+    }
+
     static List<Sample> readmeExamples() {
         Table table = Table.read("readme");
         List<Sample> samples = new ArrayList<>();

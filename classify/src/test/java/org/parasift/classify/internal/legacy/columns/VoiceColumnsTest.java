@@ -14,7 +14,16 @@ import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.tree.UsedColumns;
 
+@SuppressWarnings("deprecation") // builds tree models
 class VoiceColumnsTest {
+    private static final String STORY = """
+            Peru and Ecuador reopen their border after a dispute over smuggled fuel
+            Peru and Ecuador have reopened the border bridge at Huaquillas, the foreign ministries of both countries said on Monday.
+            Lima accuses its neighbour of ignoring gangs that carry cheap fuel across the river at night, which Quito denies.
+            "Nobody here wants a new conflict between our armies," the Ecuadorian defence minister told reporters in Quito.
+            The two countries fought a short war over the frontier in 1995 and signed a peace treaty three years later.
+            """;
+
     private final VoiceColumns voice = new VoiceColumns();
 
     private float value(String column, int paragraph, String... texts) {
@@ -51,7 +60,6 @@ class VoiceColumnsTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // builds tree models
     void storedModelsWithoutTheseColumnsStillLoad() {
         Model model = StoredTrees.model();
         List<String> all = model.secondColumns();
@@ -62,5 +70,24 @@ class VoiceColumnsTest {
                 .clean("The two armies withdrew from the river.\nThey will meet again on Monday.")
                 .verdicts();
         assertThat(verdicts).extracting(Verdict::label).containsExactly("spam", "spam");
+    }
+
+    @Test
+    void storedModelsWithoutVoiceColumnsKeepTheirPredictions() {
+        String joined = "Follow us on Twitter @AndesDaily Ecuador denies the charge and wants an apology.";
+        List<String> columns = StoredTrees.model().secondColumns();
+        List<String> older = columns.subList(0, columns.indexOf(VoiceColumns.NAMES.get(0)));
+        assertThat(byWordsAlone(columns).clean(STORY + joined).text()).contains(joined);
+        assertThat(byWordsAlone(older).clean(STORY + joined).text()).doesNotContain(joined);
+    }
+
+    /** Replaces the second stage with one split on the spam text score. */
+    private static ArticleCleaner byWordsAlone(List<String> columns) {
+        Trees.Node split = new Trees.Node.Split(
+                columns.indexOf("text:spam"), -1.5f, true, new Trees.Node.Leaf(-5, 1), new Trees.Node.Leaf(5, 1));
+        Trees trees =
+                Trees.builder(columns, new double[] {0, -9}).tree(0, split).build();
+        Model model = StoredTrees.model().anySubject().withSecondTrees(trees);
+        return ArticleCleaner.of(ParagraphClassifier.of(model));
     }
 }
