@@ -366,8 +366,11 @@ public final class ParagraphClassifier {
      * @return the prediction
      */
     public Verdict classifyText(String text) {
-        return analyzers.use(
-                analyzer -> verdict(analyzeText(analyzer, text).get(0), new Paragraph(0, 0, 0, text.length())));
+        return analyzers.use(analyzer -> {
+            UnitTable table = analyzeText(analyzer, text);
+            // A line of nothing but Markdown syntax has no unit.
+            return verdict(table.size() == 0 ? table.ofLine(0) : table.get(0), new Paragraph(0, 0, 0, text.length()));
+        });
     }
 
     private UnitTable analyzeText(Analyzer analyzer, String text) {

@@ -180,12 +180,12 @@ class SegmentsTest {
                 "The photo was first published by Yahoo! News and Getty Images.",
                 "Physicists write the neutrino as $\\nu$ and the gradient as $\\nabla$"
             })
-    void neverRemovesPartOfASentence(String sentence) {
+    void aSentenceLiesInOneSegment(String sentence) {
         for (String separator : List.of(" ", "\n")) {
             String text = join(separator, STORY) + " " + sentence;
             CleanedArticle result = cleaner.clean(text);
 
-            // One segment gets one decision, whatever the model thinks of the sentence.
+            // One segment gets one decision, and the behaviour tests check that it is to keep the sentence.
             assertThat(result.segments())
                     .map(segment -> text.substring(
                             segment.paragraph().start(), segment.paragraph().end()))
@@ -194,6 +194,24 @@ class SegmentsTest {
                     .endsWith(sentence);
             assertThat(result.text()).isIn(join(separator, STORY), text);
         }
+    }
+
+    @Test
+    void aDividedLineThatHeadsATableHasNoOverlappingSegments() {
+        String header = join(" ", STORY) + " Sign up for our newsletter now. " + join(" ", STORY) + " | a | b |";
+        String text = header + "\n|---|---|\n| " + join(" ", STORY) + " | x |";
+        List<Verdict> segments = cleaner.clean(text).segments();
+        assertThat(segments).hasSizeGreaterThan(1);
+        for (int i = 1; i < segments.size(); i++) {
+            assertThat(segments.get(i).paragraph().start())
+                    .isGreaterThanOrEqualTo(segments.get(i - 1).paragraph().end());
+        }
+    }
+
+    @Test
+    void aTextThatIsOnlyAnImageGetsTheResultOfItsLine() {
+        assertThat(ParagraphClassifier.builtIn().classifyText("![](a.png)").decision())
+                .isEqualTo(Decision.DROP);
     }
 
     @Test

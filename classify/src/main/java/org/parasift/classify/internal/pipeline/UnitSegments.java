@@ -55,19 +55,27 @@ public record UnitSegments(UnitReader reader) implements SegmentFinder {
             ScoredSegment part = ScoredSegment.of(line, range.start(), range.end(), table.ofRange(i));
             ScoredSegment last = parts.isEmpty() ? null : parts.get(parts.size() - 1);
             if (last != null
-                    && (range.start() < last.range().end()
-                            || (part.unit() == last.unit() && range.role() == Role.CONTENT)
+                    && ((part.unit() == last.unit() && range.role() == Role.CONTENT)
                             || (isAttached(range, layout) && isStory(last.unit()) && isStory(part.unit())))) {
-                parts.remove(parts.size() - 1);
-                part = ScoredSegment.of(
-                        line,
-                        Math.min(last.range().start(), range.start()),
-                        Math.max(last.range().end(), range.end()),
-                        Unit.moreLikeStory(last.unit(), part.unit()));
+                part = merged(line, parts.remove(parts.size() - 1), part);
+            }
+            // A dependent range spans its whole line, and so can overlap several parts.
+            while (!parts.isEmpty()
+                    && part.range().start()
+                            < parts.get(parts.size() - 1).range().end()) {
+                part = merged(line, parts.remove(parts.size() - 1), part);
             }
             parts.add(part);
         }
         return parts;
+    }
+
+    private static ScoredSegment merged(Paragraph line, ScoredSegment first, ScoredSegment second) {
+        return ScoredSegment.of(
+                line,
+                Math.min(first.range().start(), second.range().start()),
+                Math.max(first.range().end(), second.range().end()),
+                Unit.moreLikeStory(first.unit(), second.unit()));
     }
 
     /** Tests for a segment of an ordinary paragraph, other than its first. */
