@@ -48,6 +48,7 @@ public final class DevelopmentFiles {
         write(folder, "statements.jsonl.xz", stories(ARTICLES));
         write(folder, "languages/ntrex-dev.jsonl.xz", stories(4 * ARTICLES));
         write(folder, "genres.jsonl.xz", genres());
+        write(folder, "unrelated/development.jsonl.xz", unrelated());
         scraped(folder, number -> "s" + number + ".example");
         return folder;
     }
@@ -81,6 +82,18 @@ public final class DevelopmentFiles {
         return lines(count, number -> record(number)
                 .put("document", "d" + number % 2)
                 .put("text", sentence(POLITICS, random) + ("\n" + NOTICE).repeat(number == 0 ? 20 : 2)));
+    }
+
+    /** Returns articles in which the prompt is an unrelated paragraph, and the notice a digression. */
+    public static String unrelated() {
+        Random random = new Random(7);
+        return lines(ARTICLES, number -> {
+            ObjectNode text = record(number).put("set", "typed");
+            text.withArray("lines").addArray().add(sentence(POLITICS, random)).add("story");
+            text.withArray("lines").addArray().add(PROMPT).add("unrelated");
+            text.withArray("lines").addArray().add(NOTICE).add("digression");
+            return text;
+        });
     }
 
     /** Returns three posts (prose, the notice and a blank one), and a live blog that ends in 20 lines like the notice. */

@@ -120,7 +120,7 @@ class CompareDevelopmentTest {
             assertThat(metric(set, "on-topic recall").path("conclusion").asText())
                     .isEqualTo("undecided");
         }
-        assertThat(result.path("sets")).hasSize(28);
+        assertThat(result.path("sets")).hasSize(29);
         assertThat(result.path("speed").findValuesAsText("unit")).containsExactly("MB/s", "MB/s", "ms");
     }
 
@@ -138,6 +138,16 @@ class CompareDevelopmentTest {
         assertThat(values(metric(named("Statements, wrapped"), "damaged texts")))
                 .endsWith(10.0);
         assertThat(table).contains("Translated news (languages/ntrex-dev.jsonl.xz): 13 articles, 2 documents\n");
+    }
+
+    @Test
+    void scoresUnrelatedParagraphsAsSpamAndDigressionsAsStory() {
+        JsonNode set = named("Unrelated, typed");
+        assertThat(values(metric(set, "unrelated removed"))).endsWith(1.0);
+        assertThat(values(metric(set, "digressions kept"))).containsExactly(1.0, 0.0);
+        assertThat(metric(set, "digressions kept").path("storyLoss").asBoolean())
+                .isTrue();
+        assertThat(values(metric(set, "story kept"))).containsExactly(1.0, 1.0);
     }
 
     @Test

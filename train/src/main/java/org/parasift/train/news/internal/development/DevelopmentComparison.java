@@ -54,6 +54,7 @@ public record DevelopmentComparison(
                     new StorySet(
                             "Translated news", "languages/ntrex-dev.jsonl.xz", "document", 4, List.of(Layout.AS_FOUND)),
                     new GenreSet("genres.jsonl.xz"),
+                    new UnrelatedSet("unrelated/development.jsonl.xz"),
                     new MovedNoticeSet(FRESH),
                     new MovedNoticeSet(ENGLISH_SITES),
                     new MovedNoticeSet(OTHER_LANGUAGES),
