@@ -14,13 +14,14 @@ class Options(TypedDict, total=False):
     By default, articles that are not about geopolitics are emptied. The first three options change that.
 
     Attributes:
-        any_topic: Whether to keep articles on any topic, and remove only their boilerplate.
+        any_topic: Whether to keep articles on any topic, and remove only their spam paragraphs.
         topic_threshold: The topic probability below which an article is emptied.
         keep_articles_with: Phrases that exempt an article from the topic filter.
         templates: A template file, or the result of learn_templates. Pass each article's site as well.
         drop_threshold: The spam probability at or above which a paragraph is removed.
         whole_lines: Whether to remove only complete lines. By default, boilerplate inside a line is removed too.
         markdown: Whether the cleaned text of HTML is Markdown. Spans still refer to the extracted text.
+        keep_unrelated: Whether to skip the search for advertisements and paragraphs on another topic.
     """
 
     model: str | os.PathLike[str] | None
@@ -40,10 +41,11 @@ class Options(TypedDict, total=False):
     drop_threshold: float | None
     whole_lines: bool
     markdown: bool
+    keep_unrelated: bool
 
 
 _FILES = ("model", "markup_model", "vectors", "templates")
-_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only", "whole_lines", "markdown")
+_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only", "whole_lines", "markdown", "keep_unrelated")
 _TOPIC_OPTIONS = ("any_topic", "topic_threshold", "keep_articles_with")
 
 

@@ -18,5 +18,6 @@ module org.parasift.classify {
     exports org.parasift.classify.internal.template;
     exports org.parasift.classify.internal.text;
     exports org.parasift.classify.internal.topic;
+    exports org.parasift.classify.internal.unrelated;
     exports org.parasift.classify.internal.weights;
 }

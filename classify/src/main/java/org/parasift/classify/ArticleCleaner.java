@@ -133,6 +133,11 @@ public final class ArticleCleaner {
         return with(own -> own.with(own.model().keepOtherLanguages()));
     }
 
+    /** {@return a cleaner that does not look for advertisements and paragraphs on another topic than their article} */
+    public ArticleCleaner keepUnrelated() {
+        return with(own -> own.with(own.model().keepUnrelated()));
+    }
+
     /** {@return a cleaner that ignores markup and classifies web pages by their text} */
     public ArticleCleaner textOnly() {
         return with(ParagraphClassifier::textOnly);

@@ -3,6 +3,7 @@ package org.parasift.classify;
 import org.parasift.classify.internal.legacy.PieceScorer;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnrelatedScorer;
 import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.FeatureVector;
@@ -37,6 +38,9 @@ public interface FineTuningInputs {
             UnitScores scores = table.ofLine(line).prediction.scores();
             if (scores.scorer() instanceof PieceScorer segment) {
                 scores = segment.asParagraph();
+            }
+            if (scores.scorer() instanceof UnrelatedScorer) {
+                scores = table.ofLine(line).scores;
             }
             if (scores.scorer() instanceof TextModelScorer scorer) {
                 Page page = scorer.text().page();

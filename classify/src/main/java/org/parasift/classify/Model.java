@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.legacy.ContextScorer;
 import org.parasift.classify.internal.legacy.TreeScorer;
@@ -16,6 +17,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.classify.internal.weights.WeightChanges;
 import org.parasift.features.FeatureRecipe;
@@ -78,7 +80,7 @@ import org.parasift.features.Knowledge;
  *     <td>are empty</td>
  *   </tr>
  *   <tr>
- *     <td>{@link #anySubject}, {@link #keepOtherLanguages}, {@link #without}</td>
+ *     <td>{@link #anySubject}, {@link #keepOtherLanguages}, {@link #keepUnrelated}, {@link #without}</td>
  *     <td>news models</td>
  *     <td>change no prediction</td>
  *   </tr>
@@ -324,7 +326,8 @@ public final class Model {
     public Model withTopicModel(TopicModel model) {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.remove("subject", "any");
-        return rescored(parts.withTopic(new TopicFilter(model, true))).withManifest(manifest);
+        return rescored(parts.withTopic(new TopicFilter(model, true)).withoutSingleTopic())
+                .withManifest(manifest);
     }
 
     /**
@@ -339,7 +342,9 @@ public final class Model {
         if (topic == null) {
             throw new IllegalArgumentException("the model has no topic model");
         }
-        return rescored(parts.withTopic(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
+        // Whoever lowers the threshold expects to get single paragraphs back too.
+        ModelParts own = probability < topic.model().threshold() ? parts.withoutSingleTopic() : parts;
+        return rescored(own.withTopic(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
     }
 
     /** {@return a copy that classifies web pages with the built-in markup model, recorded as {@code markup = built-in}} */
@@ -630,6 +635,16 @@ public final class Model {
         return rescored(english.withOtherLanguages(null));
     }
 
+    /** {@return a model without the pass that removes advertisements and paragraphs on another topic than their article} */
+    public Model keepUnrelated() {
+        return removesUnrelated() ? withUnrelated(null) : this;
+    }
+
+    /** {@return whether the model has the pass that {@link #keepUnrelated} switches off} */
+    public boolean removesUnrelated() {
+        return parts.unrelated() != null;
+    }
+
     /**
      * Switches off a hand-set rule. A network applies only {@link FixedRule#FOREIGN_PARAGRAPH} and {@link
      * FixedRule#REPEATED_PARAGRAPH}, so the others are already off.
@@ -660,6 +675,14 @@ public final class Model {
 
     Optional<TopicFilter> topicFilter() {
         return Optional.ofNullable(parts.topic());
+    }
+
+    Optional<UnrelatedModel> unrelated() {
+        return Optional.ofNullable(parts.unrelated());
+    }
+
+    Model withUnrelated(@Nullable UnrelatedModel other) {
+        return new Model(parts.withUnrelated(other), metadata);
     }
 
     Pipeline pipeline() {

@@ -14,6 +14,7 @@ import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.classify.internal.weights.WeightChanges;
 import org.parasift.features.FeatureRecipe;
@@ -29,6 +30,7 @@ import org.parasift.features.Knowledge;
  * @param templates the site templates that override its decisions
  * @param languageId null if languages are identified by hand-written rules
  * @param segments null if lines are joined by hand-written rules and never divided
+ * @param unrelated null if advertisements and unrelated paragraphs are left to the scorer
  */
 record ModelParts(
         FeatureRecipe recipe,
@@ -42,7 +44,8 @@ record ModelParts(
         Set<FixedRule> omitted,
         SiteTemplates templates,
         @Nullable LanguageIdModel languageId,
-        @Nullable SegmentModel segments) {
+        @Nullable SegmentModel segments,
+        @Nullable UnrelatedModel unrelated) {
     ModelParts {
         Generation generation = generation(link, scorer);
         if (otherLanguages != null && !generation.hasLayout() && !generation.isNetwork()) {
@@ -61,6 +64,12 @@ record ModelParts(
         }
         if (!isNetwork && segments != null) {
             TreeModels.requireSegmentColumns(segments.segmenter());
+        }
+        if (unrelated != null
+                && !(scorer instanceof NetworkScorer own
+                        && unrelated.content().matches(own.network().vectors()))) {
+            throw new IllegalArgumentException(
+                    "a model for unrelated paragraphs requires a network with the same vocabulary");
         }
         labels = List.copyOf(labels);
         if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
@@ -95,7 +104,19 @@ record ModelParts(
     /** Returns the parts of a model that has no optional ones. */
     static ModelParts of(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
         return new ModelParts(
-                recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE, null, null);
+                recipe,
+                labels,
+                link,
+                scorer,
+                knowledge,
+                null,
+                null,
+                null,
+                Set.of(),
+                SiteTemplates.NONE,
+                null,
+                null,
+                null);
     }
 
     Generation generation() {
@@ -190,6 +211,15 @@ record ModelParts(
         return changed(copy -> copy.segments = other);
     }
 
+    ModelParts withUnrelated(@Nullable UnrelatedModel other) {
+        return changed(copy -> copy.unrelated = other);
+    }
+
+    /** Leaves the topic of single paragraphs to the topic filter alone. */
+    ModelParts withoutSingleTopic() {
+        return unrelated == null ? this : withUnrelated(unrelated.withoutSingleTopic());
+    }
+
     private ModelParts changed(Consumer<Copy> change) {
         Copy copy = new Copy();
         change.accept(copy);
@@ -205,7 +235,8 @@ record ModelParts(
                 copy.omitted,
                 copy.templates,
                 copy.languageId,
-                copy.segments);
+                copy.segments,
+                copy.unrelated);
     }
 
     /** A mutable copy of the parts that can be replaced. */
@@ -219,5 +250,6 @@ record ModelParts(
         private @Nullable Supplier<MarkupModel> otherLanguages = otherLanguages();
         private @Nullable LanguageIdModel languageId = languageId();
         private @Nullable SegmentModel segments = segments();
+        private @Nullable UnrelatedModel unrelated = unrelated();
     }
 }

@@ -28,6 +28,7 @@ import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.tree.Ensemble;
+import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
@@ -35,7 +36,7 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC", "TOPV",
-        "FINE", "LANG", "LGID", "SEGM", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "FINE", "LANG", "LGID", "SEGM", "UNRL", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
@@ -43,7 +44,7 @@ final class ModelSections {
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
         if (model.pipeline().generation().isNetwork()) {
-            return 7;
+            return model.removesUnrelated() ? 8 : 7;
         }
         if (model.segmentModel()
                 .filter(segments -> TreeModels.dividesFirst(segments.segmenter()))
@@ -113,6 +114,7 @@ final class ModelSections {
         out.optional("LANG", model.otherLanguages(), MarkupModel::writeSections);
         out.optional("LGID", model.languageIdModel().map(LanguageIdModel::detector), LearnedDetector::write);
         out.optional("SEGM", model.segmentModel().map(SegmentModel::segmenter), Segmenter::write);
+        out.optional("UNRL", model.unrelated(), UnrelatedModel::write);
         ModelContainer.writeOmitted(model.omittedRules(), out);
         if (!model.templates().isEmpty()) {
             out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
@@ -206,7 +208,8 @@ final class ModelSections {
                             .orElse(null),
                     file.optional("SEGM", Segmenter::read)
                             .map(SegmentModel::new)
-                            .orElse(null));
+                            .orElse(null),
+                    file.optional("UNRL", UnrelatedModel::read).orElse(null));
             return new Model(parts, metadata);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);

@@ -13,6 +13,7 @@ import org.parasift.classify.internal.network.NetworkInputs;
 import org.parasift.classify.internal.network.UnitRow;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 import org.parasift.features.internal.network.SubwordVectors;
@@ -48,6 +49,16 @@ public final class NetworkRows {
      */
     public static Optional<Network> networkOf(Model model) {
         return model.scorer() instanceof NetworkScorer scorer ? Optional.of(scorer.network()) : Optional.empty();
+    }
+
+    /**
+     * {@return a model with a pass for unrelated paragraphs}
+     *
+     * @param model a model with the network and the topic model that the pass was trained with
+     * @param unrelated the weights of the pass
+     */
+    public static Model withUnrelated(Model model, UnrelatedModel unrelated) {
+        return model.withUnrelated(unrelated);
     }
 
     /**
@@ -103,7 +114,8 @@ public final class NetworkRows {
                 Set.of(),
                 SiteTemplates.NONE,
                 parts.languageIdModel().orElseThrow(),
-                parts.segmentModel().orElseThrow());
+                parts.segmentModel().orElseThrow(),
+                null);
         return new Model(own, ModelMetadata.NONE);
     }
 }

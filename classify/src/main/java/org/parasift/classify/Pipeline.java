@@ -68,7 +68,8 @@ final class Pipeline {
                 metadata.options().topicPolicy(metadata.policy()),
                 parts.omitted(),
                 parts.templates().index(),
-                Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter));
+                Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter),
+                Optional.ofNullable(parts.unrelated()));
     }
 
     private static PassFactory passes(ModelParts parts) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 
 class BuiltInTest {
-    private static final int MAX_BYTES = 15_000_000;
+    private static final int MAX_BYTES = 16_000_000;
 
     @Test
     void aJarWithoutAModelIsReported() {
@@ -129,6 +129,9 @@ class BuiltInTest {
                 "written.txt",
                 "briefs.jsonl",
                 "world-briefs.jsonl",
+                "paragraphs.jsonl.xz",
+                "unrelated-articles.jsonl",
+                "unrelated-paragraphs.jsonl",
                 "languages/drawn/more-pool.csv",
                 "languages/drawn/multi-pool.csv",
                 "languages/drawn/text-multi.csv",

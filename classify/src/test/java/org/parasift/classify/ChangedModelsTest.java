@@ -124,6 +124,7 @@ class ChangedModelsTest {
                 new Change("compact", m -> m.compact(2)),
                 new Change("fineTuned", m -> m.fineTuned(FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
                 new Change("keepOtherLanguages", Model::keepOtherLanguages),
+                new Change("keepUnrelated", Model::keepUnrelated),
                 new Change("with", m -> m.with(calibration)),
                 new Change("with", m -> m.with(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),
                 new Change("with", m -> m.with(m.knowledge().with(memory))),

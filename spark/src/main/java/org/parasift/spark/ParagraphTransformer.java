@@ -48,6 +48,7 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     private final BooleanParam wholeLines;
     private final BooleanParam spans;
     private final BooleanParam markdown;
+    private final BooleanParam keepUnrelated;
 
     /** Creates a stage that reads {@code text}, writes {@code parasift} and uses the built-in models. */
     public ParagraphTransformer() {
@@ -75,6 +76,9 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         this.wholeLines = new BooleanParam(uid, "wholeLines", "whether to remove only complete lines");
         this.spans = new BooleanParam(uid, "spans", "whether to list the removed text with offsets and reasons");
         this.markdown = new BooleanParam(uid, "markdown", "whether to write the cleaned text of HTML as Markdown");
+        this.keepUnrelated = new BooleanParam(
+                uid, "keepUnrelated", "whether to skip the search for advertisements and unrelated paragraphs");
+        setDefault(keepUnrelated, false);
         setDefault(markdown, false);
         setDefault(wholeLines, false);
         setDefault(spans, false);
@@ -218,6 +222,17 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return this;
     }
 
+    /** Returns the parameter for keeping unrelated paragraphs. */
+    public BooleanParam keepUnrelated() {
+        return keepUnrelated;
+    }
+
+    /** Sets whether to skip the search for advertisements and paragraphs on another topic than their article. */
+    public ParagraphTransformer setKeepUnrelated(boolean value) {
+        set(keepUnrelated, value);
+        return this;
+    }
+
     /** Registers the {@link SqlFunctions} with the current model, templates and other settings of this stage. */
     public void registerFunctions(SparkSession spark) {
         SiteTemplates file = readTemplates(spark);
@@ -247,6 +262,9 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         Model read = readModel(spark);
         if (!getOrDefault(templates).isEmpty()) {
             read = read.withTemplates(read.templates().plus(file));
+        }
+        if ((Boolean) getOrDefault(keepUnrelated)) {
+            read = read.keepUnrelated();
         }
         if (isDefined(dropThreshold)) {
             read = read.withDropThreshold((Double) getOrDefault(dropThreshold));

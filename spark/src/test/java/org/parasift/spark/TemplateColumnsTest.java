@@ -14,6 +14,7 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.StructType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,6 +163,18 @@ class TemplateColumnsTest {
                             .err())
                     .contains("templates removed 1 line");
         }
+    }
+
+    @Test
+    void gossipIsRemovedUnlessTheStageKeepsUnrelatedParagraphs() throws IOException {
+        String article =
+                Files.readString(Path.of(System.getProperty("parasift.root", ".."), "docs/examples/unrelated.txt"));
+        Dataset<Row> text = articles().limit(1).withColumn("text", functions.lit(article));
+        ParagraphTransformer stage = new ParagraphTransformer();
+        String hasGossip = "contains(parasift.cleaned, 'actress')";
+        assertThat(values(stage.transform(text), hasGossip)).containsExactly(false);
+        assertThat(values(stage.setKeepUnrelated(true).transform(text), hasGossip))
+                .containsExactly(true);
     }
 
     @Test

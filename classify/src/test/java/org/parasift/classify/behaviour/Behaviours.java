@@ -18,7 +18,8 @@ public final class Behaviours {
 
     /** Measures every behaviour. Does not require JUnit. */
     public static List<Result> measure(ArticleCleaner cleaner) {
-        return Stream.concat(onAnyTopic(cleaner).stream(), onPassages(cleaner).stream())
+        return Stream.of(onAnyTopic(cleaner), onPassages(cleaner), UnrelatedBehaviours.measure(cleaner))
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -43,7 +43,7 @@ public final class HelpLayout {
 
     private static final String EMPTIES =
             "By default, articles that are not about geopolitics are emptied. Add --any-topic to keep them and remove"
-                    + " only their boilerplate.";
+                    + " only their spam paragraphs.";
 
     private static final String LABELS_AS_SPAM =
             "The built-in model labels every paragraph as spam in articles that are not about geopolitics. Add"

@@ -44,7 +44,7 @@ public final class ModelOption {
 
     @Option(
             names = {"--any-topic", "--any-subject"},
-            description = "Keep articles on any topic and remove only their boilerplate.")
+            description = "Keep articles on any topic and remove only their spam paragraphs.")
     private boolean anyTopic;
 
     @Option(
@@ -74,6 +74,12 @@ public final class ModelOption {
             names = "--keep-other-languages",
             description = "Keep plain text in other languages whole instead of cleaning it.")
     private boolean keepOtherLanguages;
+
+    @Option(
+            names = "--keep-unrelated",
+            description =
+                    "Do not look for advertisements and paragraphs on another topic, which also protects a story's digressions.")
+    private boolean keepUnrelated;
 
     /** The bytes of a model from a pipe, once they have been read to find its kind. */
     private byte @Nullable [] piped;
@@ -165,6 +171,7 @@ public final class ModelOption {
             read = read.withSubjectThreshold(topicThreshold);
         }
         read = keepOtherLanguages ? read.keepOtherLanguages() : read;
+        read = keepUnrelated ? read.keepUnrelated() : read;
         read = anyTopic ? read.anySubject() : read;
         return withTemplates(withDropThreshold(read), console);
     }
@@ -274,7 +281,7 @@ public final class ModelOption {
     public static String fingerprint(Model model) {
         return checksum(model.manifest() + " " + model.policy() + " " + model.calibration()
                 + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
-                + (model.cleansOtherLanguages() ? " languages" : "")
+                + (model.cleansOtherLanguages() ? " languages" : "") + (model.removesUnrelated() ? " unrelated" : "")
                 + (model.templates().isEmpty() ? "" : " templates " + checksum(model.templates())));
     }
 

@@ -193,6 +193,7 @@ public final class DocFiles {
         for (String name : List.of("languages/text-multi", "html/dev-readability", "html/dev-trafilatura")) {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
+        xz(folder.resolve("unrelated/paragraphs.jsonl.xz"), BuiltInTrainingFiles.UNRELATED_PARAGRAPH);
         xz(folder.resolve("html/html-more.jsonl.xz"), DevelopmentFiles.pages());
         xz(folder.resolve("languages/sib200-train.jsonl.xz"), translations(random, "eng_Latn", "deu_Latn"));
         xz(folder.resolve("languages/ntrex-dev.jsonl.xz"), translations(random, "eng", "deu"));

@@ -53,6 +53,11 @@ public final class BuiltInTrainingFiles {
     /** Settings that suit a few hundred articles. The default counts give over 100,000 texts from any data. */
     public static final String FEW_GENERATED_TEXTS = generatorCounts(50);
 
+    /** A record of the real unrelated paragraphs. */
+    public static final String UNRELATED_PARAGRAPH = """
+            {"text": "Order two pizzas at example.com and get a third for free.", "kind": "advert", "language": "en", "doc": "1"}
+            """;
+
     private static final List<String> TOPICS = List.of("sport", "treaty", "tariff", "border");
     private static final String LABEL_HEADER = "article,paragraph,label,kind,sure\n";
     private static final int PARAGRAPHS = 9;
@@ -87,6 +92,7 @@ public final class BuiltInTrainingFiles {
         write(folder.resolve("topics/news-pool.jsonl.xz"), lines(12, i -> files.topicArticle("pool", i)));
         write(folder.resolve("topics/multi-pool.jsonl.xz"), lines(2, i -> files.article("multi", i)));
         write(folder.resolve("topics/world-pool.jsonl.xz"), "");
+        write(folder.resolve("unrelated/paragraphs.jsonl.xz"), UNRELATED_PARAGRAPH);
         for (String name : List.of("sib200-train", "text-multi", "more-pool")) {
             write(folder.resolve("languages/" + name + ".jsonl.xz"), lines(20, BuiltInTrainingFiles::germanSentence));
         }
@@ -122,7 +128,9 @@ public final class BuiltInTrainingFiles {
         write(folder.resolve("topics/other-languages.csv"), "article,subject\n");
         try (Stream<Path> written = Files.list(Run.PROJECT.resolve("train/labels/synthetic"))) {
             for (Path file : written.toList()) {
-                String start = String.join("\n", Files.readAllLines(file).subList(0, 4)) + "\n";
+                // The pass for unrelated paragraphs needs both classes in every fold.
+                int lines = file.endsWith("unrelated-articles.jsonl") ? 60 : 4;
+                String start = String.join("\n", Files.readAllLines(file).subList(0, lines)) + "\n";
                 write(folder.resolve("synthetic").resolve(file.getFileName()), start);
             }
         }

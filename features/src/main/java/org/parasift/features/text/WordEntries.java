@@ -35,7 +35,8 @@ public final class WordEntries {
         TOPIC_ROW,
         ENGLISH_ROW,
         VECTOR_SUBWORDS,
-        TOPIC_SUBWORDS
+        TOPIC_SUBWORDS,
+        CONTENT_SUBWORDS
     }
 
     /** The table that each field was filled from. */

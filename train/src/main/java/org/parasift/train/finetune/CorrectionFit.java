@@ -11,6 +11,7 @@ import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FineTuning;
 import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.train.tribuo.internal.LogisticRegression;
 
 /**
  * Fits the linear correction of a model's spam score.

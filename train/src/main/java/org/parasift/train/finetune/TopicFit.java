@@ -16,6 +16,7 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.tuning.TopicSetting;
+import org.parasift.train.tribuo.internal.LogisticRegression;
 
 /**
  * Makes a model's topic filter agree with labelled articles. The filter is kept if it accepts the on-topic articles,

@@ -47,16 +47,17 @@ final class BuiltInStages {
         warnAboutUnusedSettings();
         Model topic = topic();
         Model identifier = identifier();
-        Model model = network(identifier).model();
-        reportScores(model);
+        Model network = network(identifier).model();
+        reportScores(network);
+        Model model = new UnrelatedStage(files, labels, settings, cache).addTo(withTopic(network, topic));
         Map<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.putAll(topic.manifest());
         manifest.putAll(identifier.manifest());
         manifest.putAll(settings.without("markup").manifest());
-        return withTopic(model, topic).withManifest(manifest).withGolden(Fitter.GOLDEN);
+        return model.withManifest(manifest).withGolden(Fitter.GOLDEN);
     }
 
-    /** Returns a function from a site to the model of the fold that holds it out. */
+    /** Returns a function from a site to the model of the fold that holds it out, without the pass for unrelated paragraphs. */
     Function<String, Model> heldOutModels() throws IOException {
         Model topic = topic();
         return network(identifier()).heldOutModels(model -> withTopic(model, topic));

@@ -88,6 +88,11 @@ final class NetworkDataReader {
                 hashes);
     }
 
+    /** Returns whether results are reported on a site. Call {@link #read} first. */
+    boolean isTestSite(String site) {
+        return testSites.contains(NewsExamples.domain(site));
+    }
+
     private void addEnglish() {
         for (List<Example> rows : Example.byArticle(english.labelled()).values()) {
             (english.isChosen(rows.get(0)) ? selected : drawn)

@@ -20,6 +20,7 @@ public final class BlockScores {
     private static final int SENTENCE = 60;
 
     private final BlockModel model;
+    private final PageTree tree;
     private final BlockRows rows;
     private final double[] first;
     private final double[] learned;
@@ -28,6 +29,7 @@ public final class BlockScores {
 
     public BlockScores(BlockModel model, PageTree page) {
         this.model = model;
+        this.tree = page;
         BlockRows own = model.rows(page);
         this.first = own.score(model.first());
         this.rows = model.secondStage(own, first);
@@ -45,6 +47,11 @@ public final class BlockScores {
                 parts[i] = Part.NONE;
             }
         }
+    }
+
+    /** Returns the page that was scored. */
+    public PageTree tree() {
+        return tree;
     }
 
     /** Returns whether the model applies the rule for a part to a block that it does or does not score as story. */

@@ -106,6 +106,11 @@ final class ScoredTopic implements ArticleTopic {
     }
 
     @Override
+    public double probability() {
+        return Logistic.of(logit);
+    }
+
+    @Override
     public Topic result() {
         return classifier.topic(logit);
     }

@@ -26,6 +26,7 @@ public final class Analyzer implements ArticleAnalyzer {
     private final CompiledModel model;
     private final TextModelScorer scorer;
     private final Passes passes;
+    private final Pass unrelatedBlocks;
     private final Optional<EnglishCheck> englishCheck;
     private final UnitTable textTable;
     private final UnitTable pageTable;
@@ -41,6 +42,7 @@ public final class Analyzer implements ArticleAnalyzer {
         this.model = model;
         this.scorer = new TextModelScorer(model.text());
         this.passes = factory.passes(model, scorer);
+        this.unrelatedBlocks = model.unrelatedPass(scorer);
         this.englishCheck = model.language().map(LanguageDetector::englishCheck);
         this.textTable =
                 new UnitTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
@@ -108,7 +110,7 @@ public final class Analyzer implements ArticleAnalyzer {
         try {
             PageStory story = PageStory.of(page, model, englishCheck);
             analyzeStory(story, settings);
-            Passes pagePasses = new PagePasses(page, story, textTable).with(passes);
+            Passes pagePasses = new PagePasses(page, story, textTable).with(passes, unrelatedBlocks);
             pageTable.reset(settings);
             pageTable.setSource(page.article());
             pagePasses.run(pageTable);

@@ -11,12 +11,15 @@ import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.pass.LanguagePass;
 import org.parasift.classify.internal.pass.TemplatePass;
 import org.parasift.classify.internal.pass.TopicPass;
+import org.parasift.classify.internal.pass.UnrelatedPass;
+import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unrelated.UnrelatedModel;
 
 /**
  * The parts of a model in the form that the passes use. Immutable and thread-safe.
@@ -31,6 +34,7 @@ import org.parasift.classify.internal.unit.Pass;
  * @param omittedRules the hand-set rules that are switched off
  * @param templates the site templates
  * @param segmenter joins and divides lines; if empty, lines are joined by rules and never divided
+ * @param unrelated finds advertisements and paragraphs on another topic
  */
 public record CompiledModel(
         TextModel text,
@@ -42,7 +46,8 @@ public record CompiledModel(
         DecisionPolicy topicPolicy,
         Set<FixedRule> omittedRules,
         TemplateIndex templates,
-        Optional<Segmenter> segmenter) {
+        Optional<Segmenter> segmenter,
+        Optional<UnrelatedModel> unrelated) {
     /** Returns whether a hand-set rule applies. */
     public boolean uses(FixedRule rule) {
         return !omittedRules.contains(rule);
@@ -67,6 +72,13 @@ public record CompiledModel(
     public Pass topicPass(TextModelScorer scorer, boolean forNetwork) {
         return topic.isPresent()
                 ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy, forNetwork)
+                : Pass.SKIP;
+    }
+
+    /** Creates the pass for unrelated paragraphs, if the model has one. */
+    Pass unrelatedPass(TextModelScorer scorer) {
+        return unrelated.isPresent() && text.scorer() instanceof NetworkScorer own
+                ? new UnrelatedPass(scorer, unrelated.get(), own.network().vectors(), topicPolicy)
                 : Pass.SKIP;
     }
 

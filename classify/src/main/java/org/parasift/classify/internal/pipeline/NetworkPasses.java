@@ -32,6 +32,7 @@ public final class NetworkPasses implements PassFactory {
         if (network.hasSafeguards()) {
             rescoring.add(new CaptionPass(scorer));
         }
+        rescoring.add(model.unrelatedPass(scorer));
         if (model.uses(FixedRule.FOREIGN_PARAGRAPH)) {
             rescoring.add(new ForeignParagraphPass(scorer, model.language().orElseThrow(), false));
         }

@@ -12,12 +12,15 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
+import org.parasift.classify.internal.score.UnrelatedScorer;
 import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unrelated.Content;
 
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {
     private static final String OFF_TOPIC = "article is off-topic";
     private static final String OUTSIDE = "outside the main text of the page";
+    private static final String NOTICE = "navigation, credit or notice";
     private static final String WORDING = "wording typical of boilerplate";
 
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
@@ -41,6 +44,9 @@ public final class RemovalReasons {
         if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
             return scorer.template().reason();
         }
+        if (prediction.scores().scorer() instanceof UnrelatedScorer scorer) {
+            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofContent(scorer.content());
+        }
         if (prediction.scores().scorer().readsMarkup()) {
             return ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
         }
@@ -55,6 +61,14 @@ public final class RemovalReasons {
         return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabel);
     }
 
+    private static String ofContent(Content content) {
+        return switch (content) {
+            case SOFT_NEWS, INSERTION -> "unrelated to the topic";
+            case ADVERTISEMENT -> "advertisement";
+            case NOTICE -> NOTICE;
+        };
+    }
+
     private static String ofKind(Output kind) {
         return switch (kind) {
             case TEASER -> "link to other stories";
@@ -62,7 +76,7 @@ public final class RemovalReasons {
             case REPEAT -> "repeats earlier text";
             case BYLINE -> "byline or author note";
             case PROMO -> "subscription or sharing prompt";
-            default -> "navigation, credit or notice";
+            default -> NOTICE;
         };
     }
 

@@ -32,6 +32,11 @@ public interface ArticleTopic {
         return Topic.Status.NOT_CHECKED;
     }
 
+    /** Returns the probability that the article is on-topic, or NaN if it was not checked. Allocates nothing. */
+    default double probability() {
+        return Double.NaN;
+    }
+
     /** Returns the status with its probability. */
     default Topic result() {
         return Topic.NOT_CHECKED;

@@ -117,6 +117,10 @@ public final class InspectCommand extends BaseCommand {
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
                         + Figures.score(topic.threshold()) + ", review below " + Figures.score(topic.review())
                         + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
+        text.append(
+                model.removesUnrelated()
+                        ? "unrelated    removes advertisements and paragraphs on another topic\n"
+                        : "");
         text.append(provenance(model.recipe(), model.manifest()));
         strongest(text, model);
         console.out().write(text);

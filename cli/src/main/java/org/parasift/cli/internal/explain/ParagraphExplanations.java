@@ -78,17 +78,27 @@ public final class ParagraphExplanations {
         IntFunction<List<String>> around = context.of(article);
         boolean isFiltered =
                 topic.isPresent() && verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT);
-        for (Explanation why : paragraph == null ? own.explain(article) : List.of(own.explain(article, paragraph))) {
+        // A single paragraph that passes the topic filter can still get its score from the topic.
+        boolean passesFilter = topic.isPresent() && topic.get().status() != Topic.Status.OFF_TOPIC;
+        ParagraphClassifier explained = passesFilter ? configured : own;
+        Map<Paragraph, String> reasons = classifier.model().removesUnrelated()
+                ? removalReasons(ArticleCleaner.of(explained).wholeLines().clean(article))
+                : Map.of();
+        List<Verdict> unfiltered = own.classify(article);
+        for (Explanation why :
+                paragraph == null ? explained.explain(article) : List.of(explained.explain(article, paragraph))) {
             int index = why.verdict().paragraph().index();
             DecisionPolicy policy = classifier.model().policy();
             text.append(document.id() + ", paragraph " + index + ": " + article.text(index) + "\n");
             String actual = describe(verdicts.get(index), policy);
-            String withoutTopic = describe(why.verdict(), policy);
+            String withoutTopic = describe(unfiltered.get(index), policy);
             text.append(actual
                     + (actual.equals(withoutTopic) && !isFiltered ? "" : "without the topic filter: " + withoutTopic));
             if (why.verdict().basis() == Basis.TEMPLATE) {
                 text.append(describe(cleaned.template(index).orElseThrow()));
             } else {
+                String reason = reasons.get(why.verdict().paragraph());
+                text.append(reason == null ? "" : "reason: " + reason + "\n");
                 explain(text, classifier.model(), why, around.apply(index));
             }
             boolean isDropped = verdicts.get(index).decision() == Decision.DROP;
@@ -100,14 +110,18 @@ public final class ParagraphExplanations {
         return text.toString();
     }
 
+    private static Map<Paragraph, String> removalReasons(CleanedArticle cleaned) {
+        return cleaned.removed().stream()
+                .collect(Collectors.toMap(span -> span.verdict().paragraph(), RemovedSpan::reason));
+    }
+
     /** Returns the explanation of its segments for each paragraph that has several. */
     private Map<Integer, String> explainSegments(
             Document.Text document, ParagraphClassifier own, CleanedArticle cleaned) {
         if (cleaned.segments().size() == cleaned.verdicts().size()) {
             return Map.of();
         }
-        Map<Paragraph, String> removed = cleaned.removed().stream()
-                .collect(Collectors.toMap(span -> span.verdict().paragraph(), RemovedSpan::reason));
+        Map<Paragraph, String> removed = removalReasons(cleaned);
         Map<Integer, List<Explanation>> byParagraph = own.explainSegments(document.article()).stream()
                 .collect(Collectors.groupingBy(why -> why.verdict().paragraph().index()));
         byParagraph.values().removeIf(segments -> segments.size() == 1);

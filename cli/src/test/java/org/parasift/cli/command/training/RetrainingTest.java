@@ -83,13 +83,14 @@ class RetrainingTest {
     @Test
     @Tag("ci")
     void allStagesTogetherGiveAWorkingModel() throws IOException {
-        assertThat(computed(first)).isEqualTo("topic model, language identifier, network");
+        assertThat(computed(first)).isEqualTo("topic model, language identifier, network, unrelated paragraphs");
         assertThat(first.err())
                 .contains("held-out sites, english articles: spam F1")
                 .doesNotContain("these settings");
         Model model = ModelFile.read(shared.resolve("first.psm"));
         assertThat(model.trees()).isEmpty();
         assertThat(model.judgesSubject()).isTrue();
+        assertThat(model.removesUnrelated()).isTrue();
         assertCleans(model);
     }
 
@@ -105,7 +106,7 @@ class RetrainingTest {
     void theSegmenterIsRetrainedOnRequest() throws IOException {
         assumeXGBoost();
         String setting = "segments.retrain = true\nfolds = 2\nsegments.joins.rounds = 5";
-        assertRepeats(setting, "segments, network");
+        assertRepeats(setting, "segments, network, unrelated paragraphs");
         assertCleans(ModelFile.read(output()));
         assertThat(computed(train(shared, output(), setting, "--cache", cache())))
                 .isEmpty();
@@ -138,9 +139,10 @@ class RetrainingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            topic.words.cost = 2                 | topic model
-            language-id.characters.cost = 2      | language identifier, network
-            calibration.review-threshold = 0.1   | network
+            topic.words.cost = 2                 | topic model, unrelated paragraphs
+            language-id.characters.cost = 2      | language identifier, network, unrelated paragraphs
+            calibration.review-threshold = 0.1   | network, unrelated paragraphs
+            unrelated.content.cost = 2           | unrelated paragraphs
             """)
     void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
         assertRepeats(setting, stages);

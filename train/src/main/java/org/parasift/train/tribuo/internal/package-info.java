@@ -1,4 +1,4 @@
-/** Models that stay in Tribuo's format. Not part of the public API. */
+/** Adapters for Tribuo's own trainers and models. Not part of the public API. */
 @NullMarked
 package org.parasift.train.tribuo.internal;
 

@@ -1,4 +1,4 @@
-package org.parasift.train.finetune;
+package org.parasift.train.tribuo.internal;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.tribuo.impl.ArrayExample;
 import org.tribuo.provenance.SimpleDataSourceProvenance;
 
 /** Fits an L2-regularized binary logistic regression over numbered features with Tribuo's pure-Java LibLinear trainer. */
-final class LogisticRegression {
+public final class LogisticRegression {
     private static final int MAX_ITERATIONS = 100;
     private static final double TOLERANCE = 1e-4;
 
@@ -36,10 +36,10 @@ final class LogisticRegression {
 
     /** Holds the fitted log-odds of the positive class, and Tribuo's provenance as manifest entries. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Fit(double bias, double[] weights, SortedMap<String, String> provenance) {}
+    public record Fit(double bias, double[] weights, SortedMap<String, String> provenance) {}
 
     /** Adds an example from its values by feature number. The numbers start at 0. */
-    void add(boolean positive, SortedMap<Integer, Double> features) {
+    public void add(boolean positive, SortedMap<Integer, Double> features) {
         String[] sortedNames = features.keySet().stream().map(this::name).toArray(String[]::new);
         double[] values =
                 features.values().stream().mapToDouble(Double::doubleValue).toArray();
@@ -60,7 +60,7 @@ final class LogisticRegression {
      * @param cost the inverse of the regularization strength
      * @param negativeWeight the weight of a negative example relative to a positive one
      */
-    Fit fit(int features, double cost, float negativeWeight) {
+    public Fit fit(int features, double cost, float negativeWeight) {
         LibLinearClassificationTrainer trainer = new LibLinearClassificationTrainer(
                 new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, TOLERANCE);
         if (negativeWeight != 1) {

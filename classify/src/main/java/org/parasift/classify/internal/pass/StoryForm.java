@@ -1,0 +1,134 @@
+package org.parasift.classify.internal.pass;
+
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.parasift.classify.internal.language.Letters;
+import org.parasift.classify.internal.segmenter.SentenceBoundaries;
+import org.parasift.features.Page;
+
+/** Recognizes the forms in which an author changes the topic on purpose: quotations, round-ups and live blogs. */
+final class StoryForm {
+    /** A longer first line is no title. */
+    private static final int MAX_TITLE = 120;
+
+    private static final int MAX_SUBHEADING = 60;
+    private static final int MAX_SECTION_NAME = 30;
+
+    /** A text with this many times is a live blog. An article may have two: for its publication and its update. */
+    private static final int ENTRIES = 3;
+
+    private static final String OPENING_MARKS = "\"'“”„‘«»「『";
+    private static final Pattern BULLET = Pattern.compile("[•·▪●■►*+–—-] |\\d{1,2}[.)] ");
+
+    private static final String DOUBLE_MARKS = "\"“”„«»「」『』";
+
+    /** A time, possibly after a date: 13:05, 13h05, 1.05pm, 13.05 BST, 1305 GMT, 5 min ago. */
+    private static final Pattern TIME = Pattern.compile(".{0,36}?\\b(?:[012]?\\d[:h][0-5]\\d"
+            + "|[012]?\\d(?:\\.[0-5]\\d)? ?(?i:[ap]\\.?m)\\b|[012]?\\d\\.?[0-5]\\d (?:[A-Z]{1,3}T|UTC|Uhr)\\b"
+            + "|\\d+ ?(?:[mh]|mins?|minutes?|hours?) ago)|[012]?\\d\\.[0-5]\\d\\b");
+
+    private static final Pattern ROUND_UP_TITLE = Pattern.compile("(?iu)round-?up|in brief|\\bbriefs\\b|digest\\b"
+            + "|(?:morning|evening|day|daily|weekly|world) brief|briefing(?::|$)|headlines|top stories|at a glance"
+            + "|in review|this week$|(?:things|need|what) to know|as it happened"
+            + "|\\blive(?: ?blog|:| [|–-]|$)|(?:live|latest) updates|ticker\\b|überblick|en bref|en direct"
+            + "|resumen|resumo|ao vivo|in diretta|in breve|дайджест|главное за");
+
+    private static final String SECTIONS = "(?:sports?|deportes|esportes?|спорт|[ck]ultur[ae]?|культура"
+            + "|entertainment|arts|business|markets|tech(?:nology)?|science|weather)";
+
+    private static final Pattern SECTION_NAME = Pattern.compile("(?iu)" + SECTIONS);
+
+    private static final Pattern TRANSITION = Pattern.compile("(?iu)and finally\\b|" + SECTIONS + " ?:"
+            + "|(?:elsewhere|also today|on a lighter note|(?:and |meanwhile,? )?(?:in|turning to) (?:\\w+ news|"
+            + SECTIONS + "))(?:[,:]|$)");
+
+    private final Page page;
+    private final int[] story;
+    private final boolean hasEntries;
+    private final boolean hasSoftHeadline;
+
+    /** Reads an article, given the paragraphs of the page that are kept, and whether the first is soft news. */
+    StoryForm(Page page, int[] story, String title, boolean opensSoftly) {
+        this.page = page;
+        this.story = story;
+        this.hasSoftHeadline = opensSoftly && isHeading(0);
+        this.hasEntries = isRoundUpTitle(title)
+                || isRoundUpTitle(page.paragraphText(0))
+                || isRoundUpTitle(text(0))
+                || isLiveBlog()
+                || hasSections();
+    }
+
+    private static boolean isRoundUpTitle(String line) {
+        return line.length() < MAX_TITLE && ROUND_UP_TITLE.matcher(line).find();
+    }
+
+    /** Counts dropped times too, since the network takes some for dates of publication. */
+    private boolean isLiveBlog() {
+        return IntStream.rangeClosed(Math.max(0, story[0] - 1), story[story.length - 1])
+                        .filter(paragraph ->
+                                TIME.matcher(page.paragraphText(paragraph)).lookingAt())
+                        .count()
+                >= ENTRIES;
+    }
+
+    /** Reads dropped lines too, since the network takes some section names for a menu. */
+    private boolean hasSections() {
+        return IntStream.range(1, story.length)
+                .flatMap(position -> IntStream.of(story[position] - 1, story[position]))
+                .mapToObj(page::paragraphText)
+                .anyMatch(line -> SECTION_NAME.matcher(line).matches()
+                        || TRANSITION.matcher(line).lookingAt());
+    }
+
+    /** Returns whether the paragraph at a position in the story is quoted, or introduced by the previous one. */
+    boolean isQuotation(int position) {
+        return OPENING_MARKS.indexOf(text(position).charAt(0)) >= 0
+                || isMostlyQuoted(text(position))
+                || (followsStory(position) && opensQuotation(text(position - 1)));
+    }
+
+    private static boolean opensQuotation(String text) {
+        long marks = text.chars().filter(c -> DOUBLE_MARKS.indexOf(c) >= 0).count();
+        return marks % 2 == 1 || text.endsWith(":") || text.endsWith("：");
+    }
+
+    private static boolean isMostlyQuoted(String text) {
+        int quoted = 0;
+        boolean isInside = false;
+        for (int i = 0; i < text.length(); i++) {
+            isInside ^= DOUBLE_MARKS.indexOf(text.charAt(i)) >= 0;
+            quoted += isInside ? 1 : 0;
+        }
+        return 2 * quoted > text.length();
+    }
+
+    /** Returns whether that paragraph has the form of a headline, a sub-heading or an interview question. */
+    boolean isHeading(int position) {
+        String text = text(position);
+        return (text.length() < MAX_TITLE && text.endsWith("?"))
+                || isFragment(text, position == 0 ? MAX_TITLE : MAX_SUBHEADING);
+    }
+
+    /** Returns whether that paragraph is an item of a round-up, a live blog or a list, or the headline announces soft news. */
+    boolean allowsSoftNews(int position) {
+        String text = text(position);
+        return hasEntries
+                || hasSoftHeadline
+                || BULLET.matcher(text).lookingAt()
+                || (position > 1 && followsStory(position) && isFragment(text(position - 1), MAX_SECTION_NAME));
+    }
+
+    private static boolean isFragment(String line, int maxLength) {
+        return Letters.weightedLength(line.toCharArray(), 0, line.length()) <= maxLength
+                && !SentenceBoundaries.isTerminated(line, line.length());
+    }
+
+    private boolean followsStory(int position) {
+        return position > 0 && story[position - 1] == story[position] - 1;
+    }
+
+    private String text(int position) {
+        return page.paragraphText(story[position]);
+    }
+}

@@ -1,0 +1,93 @@
+package org.parasift.classify.internal.unrelated;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.parasift.classify.Reason;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.tree.TreeNodes;
+import org.parasift.token.Tokenizer;
+
+/** A logistic regression from {@link Inputs} to the log-odds of spam. Immutable and thread-safe. */
+public final class Regression {
+    /** Bounds scores and terms, which must fit the fixed-point format that keeps explanations exact. */
+    private static final double LIMIT = 1000;
+
+    private final double bias;
+    private final double[] weights;
+
+    /** The mean of each input in training, so that a term shows how a paragraph differs from a typical one. */
+    private final double[] means;
+
+    /** Creates a regression on centred inputs, given a weight and a mean for each {@link Evidence}. */
+    public Regression(double bias, double[] weights, double[] means) {
+        ContentWeights.requireBounded(bias);
+        for (int i = 0; i < Evidence.ALL.size(); i++) {
+            ContentWeights.requireBounded(weights[i]);
+            ContentWeights.requireBounded(means[i]);
+        }
+        this.bias = bias;
+        this.weights = weights.clone();
+        this.means = means.clone();
+    }
+
+    /** Returns a copy that adds an offset to every score. */
+    public Regression plus(double offset) {
+        return new Regression(bias + offset, weights, means);
+    }
+
+    public double score(Inputs inputs) {
+        double sum = bias;
+        for (int i = 0; i < weights.length; i++) {
+            sum += term(Evidence.ALL.get(i), inputs);
+        }
+        return fixedPoint(sum);
+    }
+
+    private double term(Evidence input, Inputs inputs) {
+        return weights[input.ordinal()] * (inputs.get(input) - means[input.ordinal()]);
+    }
+
+    /** Returns a mutable list of the bias, the words and the groups of other inputs, which sum exactly to the score. */
+    public List<Reason> explain(Inputs inputs, ContentWeights content, ParagraphWords words, char[] chars) {
+        Map<String, Double> terms = new LinkedHashMap<>();
+        for (Evidence input : Evidence.ALL) {
+            double weight = weights[input.ordinal()];
+            if (weight == 0) {
+                continue;
+            }
+            if (input.content == null) {
+                terms.merge(input.feature, term(input, inputs), Double::sum);
+            } else if (inputs.get(input) > input.floor) {
+                for (int i = 0; i < words.size(); i++) {
+                    String word = Tokenizer.fold(new String(chars, words.start(i), words.end(i) - words.start(i)));
+                    terms.merge("word:" + word, weight * content.term(input.content, words, i), Double::sum);
+                }
+            }
+        }
+        List<Reason> reasons = new ArrayList<>();
+        terms.forEach((feature, term) -> reasons.add(new Reason(feature, 1, fixedPoint(term))));
+        double explained = reasons.stream().mapToDouble(Reason::contribution).sum();
+        reasons.add(0, new Reason("bias", 1, score(inputs) - explained));
+        return reasons;
+    }
+
+    private static double fixedPoint(double value) {
+        return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
+    }
+
+    void write(ModelWriter to) throws IOException {
+        to.writeDouble(bias);
+        to.writeEach(weights.length, i -> to.writeDouble(weights[i]));
+        to.writeEach(means.length, i -> to.writeDouble(means[i]));
+    }
+
+    static Regression read(ModelReader from) {
+        int inputs = Evidence.ALL.size();
+        return new Regression(
+                from.readDouble("bias"), from.readDoubles(inputs, "weights"), from.readDoubles(inputs, "means"));
+    }
+}

@@ -1,0 +1,11 @@
+/**
+ * Scores advertisements and paragraphs on another topic. Internal to Parasift, and may change in any release.
+ *
+ * <p>Start with {@link org.parasift.classify.internal.unrelated.UnrelatedModel}. Its {@code ContentWeights} score what the
+ * {@code ParagraphWords} say. {@code StoryInputs} compares a paragraph with its article, and a {@code Regression} turns the
+ * resulting {@code Inputs} into the log-odds of spam.
+ */
+@NullMarked
+package org.parasift.classify.internal.unrelated;
+
+import org.jspecify.annotations.NullMarked;

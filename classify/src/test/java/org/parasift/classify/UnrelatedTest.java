@@ -1,0 +1,240 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.network.Layers;
+import org.parasift.classify.internal.network.Network;
+import org.parasift.classify.internal.network.Output;
+import org.parasift.classify.internal.unrelated.Content;
+import org.parasift.classify.internal.unrelated.ContentWeights;
+import org.parasift.classify.internal.unrelated.Evidence;
+import org.parasift.classify.internal.unrelated.Regression;
+import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Subwords;
+import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.text.ParagraphSplitter;
+
+/** Tests the pass for unrelated paragraphs with hand-set weights for four words, beside a network of constant scores. */
+class UnrelatedTest {
+    private static final String HEADLINE = "Ceasefire talks resume between Israel and Egypt";
+    private static final String STORY =
+            "The foreign ministers of Israel and Egypt met in Cairo on Monday to discuss a ceasefire.";
+    private static final String ENDING =
+            "The United Nations has warned that the offensive at the border could end the ceasefire.";
+    private static final String SPORT =
+            "The home side won the football match on Saturday with two late goals from their captain.";
+    private static final String ADVERT =
+            "Join the best casino on the web today and we will double the first deposit that you make.";
+    private static final String NOTICE = "Review the cookie choices";
+
+    private static final Model MODEL = model(-5);
+    private static final ArticleCleaner CLEANER =
+            ArticleCleaner.of(ParagraphClassifier.of(MODEL)).anyTopic();
+
+    private static Model model(float networkScore) {
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        Network real = NetworkRows.networkOf(builtIn).orElseThrow();
+        SubwordVectors vectors = real.vectors();
+        Layers layers = Layers.of(real.layers().input().inputs(), 8, 1);
+        layers.output().bias()[Output.SPAM.ordinal()] = networkScore;
+        Model constant = new NetworkRows(builtIn, vectors)
+                .model(new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE), FeatureRecipe.articles())
+                .with(new DecisionPolicy("spam", 0.2, 0.8))
+                .withSubjectThreshold(1e-9);
+
+        float[][] weights = new float[Content.COUNT][vectors.weights().size()];
+        weights[Content.SOFT_NEWS.ordinal()][row("football", vectors)] = 100;
+        weights[Content.SOFT_NEWS.ordinal()][row("ceasefire", vectors)] = -20;
+        weights[Content.SOFT_NEWS.ordinal()][row("casino", vectors)] = 150;
+        weights[Content.ADVERTISEMENT.ordinal()][row("casino", vectors)] = 100;
+        weights[Content.NOTICE.ordinal()][row("cookie", vectors)] = 100;
+        Regression soft = regression(Evidence.SOFT_NEWS);
+        ContentWeights content = ContentWeights.of(new float[] {-6, -6, -6, -6}, weights);
+        return NetworkRows.withUnrelated(
+                constant,
+                new UnrelatedModel(content, soft, soft, regression(Evidence.NOTICE), Optional.of(soft), List.of("fr")));
+    }
+
+    private static int row(String word, SubwordVectors vectors) {
+        return vectors.weights().table().row(Subwords.key(Subwords.WORD_START + word));
+    }
+
+    private static Regression regression(Evidence input) {
+        double[] weights = new double[Evidence.ALL.size()];
+        weights[input.ordinal()] = 0.5;
+        return new Regression(0, weights, new double[weights.length]);
+    }
+
+    private static String article(String... middle) {
+        return String.join("\n\n", HEADLINE, STORY, String.join("\n\n", middle), ENDING);
+    }
+
+    private static List<String> reasons(ArticleCleaner cleaner, String text) {
+        return cleaner.clean(text).removed().stream().map(RemovedSpan::reason).toList();
+    }
+
+    private static Decision alone(Model model, String text) {
+        return ParagraphClassifier.of(model).classifyText(text).decision();
+    }
+
+    @Test
+    void eachKindIsRemovedWithItsReasonUnlessThePassIsOff() {
+        assertThat(reasons(CLEANER, article(SPORT, ADVERT))).containsExactly("unrelated to the topic", "advertisement");
+        assertThat(reasons(CLEANER.keepUnrelated(), article(SPORT, ADVERT))).isEmpty();
+    }
+
+    @Test
+    void theDropThresholdMovesTheLine() {
+        double probability = CLEANER.clean(article(SPORT)).verdicts().get(2).probability("spam");
+        Verdict kept = CLEANER.dropThreshold(Math.nextUp(probability))
+                .clean(article(SPORT))
+                .verdicts()
+                .get(2);
+        assertThat(kept.decision()).isEqualTo(Decision.REVIEW);
+        assertThat(kept.probability("spam")).isEqualTo(probability);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SPORT, "“" + SPORT + "”"})
+    void theExplanationNamesTheWordAndSumsToTheScore(String paragraph) {
+        Explanation why = ParagraphClassifier.of(MODEL).explain(ParagraphSplitter.split("", article(paragraph)), 2);
+        assertThat(why.strongest(1).get(0).feature()).isEqualTo("word:football");
+        assertThat(why.reasons().stream().mapToDouble(Reason::contribution).sum())
+                .isEqualTo(why.score());
+        assertThat(why.verdict().probability("spam")).isEqualTo(Logistic.of(why.score()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "“" + ADVERT + "”",
+                "> " + ADVERT,
+                "The message to the soldiers read:\n\n" + ADVERT,
+                "He added: “" + SPORT + "”",
+                "Sport\n\nThe weekend was a busy one.\n\n" + SPORT,
+                "14 Sep 2026 13.05 BST\n\n1310 GMT: They met.\n\nMonday 14 September 2026 13:15 They left.\n\n" + SPORT,
+                "“I watched it on television.\n\n" + SPORT + "”",
+                "## " + SPORT,
+                "- " + SPORT,
+                "Sport\n\n" + SPORT,
+                "And finally, " + SPORT,
+                "Did you watch the football match with the minister?",
+                "09:15 The talks began.\n\n10:40 The talks paused.\n\n11:05 The talks ended.\n\n" + SPORT
+            })
+    void quotationsHeadingsAndEntriesAreKeptForReview(String passage) {
+        List<Verdict> verdicts = CLEANER.clean(article(passage)).verdicts();
+        Verdict last = verdicts.get(verdicts.size() - 2);
+        assertThat(last.decision()).isEqualTo(Decision.REVIEW);
+        assertThat(last.probability("spam")).isBetween(0.4, 0.5);
+    }
+
+    @Test
+    void aRoundUpLosesOnlyItsAdvertisement() {
+        assertThat(reasons(CLEANER, "Morning briefing: " + article(SPORT, ADVERT)))
+                .containsExactly("advertisement");
+    }
+
+    @Test
+    void aStoryOnFootballLosesOnlyItsAdvertisement() {
+        String text = String.join("\n", SPORT, SPORT.replace("home", "away"), ADVERT, SPORT.replace("won", "lost"));
+        assertThat(reasons(CLEANER, text)).containsExactly("advertisement");
+    }
+
+    @Test
+    void aHeadlineOnFootballAllowsFootballInAPoliticalStory() {
+        String text = article(SPORT, ADVERT).replace(HEADLINE, "Ministers argue over the future of football");
+        assertThat(reasons(CLEANER, text)).containsExactly("advertisement");
+    }
+
+    @Test
+    void aSingleParagraphUnderReviewForItsTopicIsNotCalledCertain() {
+        Verdict verdict = ParagraphClassifier.of(MODEL).classifyText("The shop on the corner opens at nine.");
+        assertThat(verdict.decision()).isEqualTo(Decision.REVIEW);
+        assertThat(verdict.probability("spam")).isBetween(0.2, 0.5);
+    }
+
+    @Test
+    void everyWindowOfALongArticleIsChecked() {
+        String[] lines = IntStream.range(0, 1000)
+                .mapToObj(i -> (i % 300 == 0 ? SPORT : STORY) + " It was day " + i + ".")
+                .toArray(String[]::new);
+        assertThat(CLEANER.clean(article(lines)).removed())
+                .extracting(span -> span.verdict().paragraph().index())
+                .containsExactly(2, 302, 602, 902);
+    }
+
+    @Test
+    void onlyTheListedLanguagesAreChecked() {
+        String french = """
+                Les ministres des affaires étrangères se sont réunis mardi à Genève pour relancer les négociations.
+                Rejoignez le meilleur casino de la toile et nous doublerons votre premier dépôt.
+                Aucun accord ne devrait être signé avant la semaine prochaine, selon plusieurs diplomates.""";
+        String german = """
+                Die Außenminister beider Länder haben sich in Genf getroffen, um über die Grenze zu sprechen.
+                Kommen Sie in das beste Casino im Netz, und wir verdoppeln Ihre erste Einzahlung.
+                Eine Einigung werde nicht vor der kommenden Woche erwartet, sagten mehrere Diplomaten.""";
+        assertThat(reasons(CLEANER, french)).containsExactly("advertisement");
+        assertThat(reasons(CLEANER.keepOtherLanguages(), french)).isEmpty();
+        assertThat(reasons(CLEANER, german)).isEmpty();
+    }
+
+    @Test
+    void aSingleParagraphIsSortedOnlyUnderTheTopicThatThePassKnows() {
+        assertThat(alone(MODEL, SPORT)).isEqualTo(Decision.DROP);
+        assertThat(alone(MODEL, STORY)).isEqualTo(Decision.KEEP);
+        assertThat(List.of(
+                        MODEL.anySubject(),
+                        MODEL.withSubjectThreshold(0),
+                        MODEL.withTopicModel(MODEL.topicModel().orElseThrow())))
+                .allSatisfy(model -> assertThat(alone(model, SPORT)).isNotEqualTo(Decision.DROP))
+                .allSatisfy(model -> assertThat(alone(model, NOTICE)).isEqualTo(Decision.DROP));
+    }
+
+    @Test
+    void aHeadlineThatOnlyTheNetworkRejectsGetsTheLabelOfItsDecision() {
+        Model suspicious = model(5).anySubject();
+        Verdict verdict = ParagraphClassifier.of(suspicious).classifyText(HEADLINE);
+        assertThat(verdict.label()).isEqualTo("on-topic");
+        assertThat(verdict.decision()).isEqualTo(Decision.KEEP);
+        assertThat(alone(suspicious, "Sign up for our newsletter")).isEqualTo(Decision.DROP);
+    }
+
+    @Test
+    void fineTuningStillReceivesTheScoresOfTheNetwork() {
+        List<Double> scores = new ArrayList<>();
+        FineTuningInputs.extract(
+                ParagraphClassifier.of(MODEL),
+                ParagraphSplitter.split("", article(ADVERT)),
+                (line, score, features, sparse) -> scores.add(score));
+        assertThat(scores).containsExactly(-5.0, -5.0, -5.0, -5.0);
+    }
+
+    @Test
+    void onlyAModelWithThePassNeedsFormatVersion8() {
+        ArticleCleaner stored = ArticleCleaner.of(ParagraphClassifier.of(ModelFile.parse(ModelFile.bytes(MODEL))))
+                .anyTopic();
+        assertThat(stored.clean(article(SPORT, ADVERT)).verdicts())
+                .isEqualTo(CLEANER.clean(article(SPORT, ADVERT)).verdicts());
+        assertThat(ModelSections.version(MODEL)).isEqualTo(8);
+        assertThat(ModelSections.version(MODEL.keepUnrelated())).isEqualTo(7);
+    }
+
+    @Test
+    void weightsForAnotherVocabularyOrOutOfRangeAreRefused() {
+        Model small = NetworkTest.constant(0, Output.PROMO, Network.Offsets.NONE);
+        assertThatThrownBy(
+                        () -> NetworkRows.withUnrelated(small, MODEL.unrelated().orElseThrow()))
+                .hasMessageContaining("same vocabulary");
+        assertThatThrownBy(() -> regression(Evidence.FIRST).plus(Double.NaN)).hasMessageContaining("weight NaN");
+    }
+}

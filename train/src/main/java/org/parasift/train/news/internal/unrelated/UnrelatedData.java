@@ -1,0 +1,208 @@
+package org.parasift.train.news.internal.unrelated;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.builtin.WrittenLine;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.generators.LabelledText;
+import org.parasift.train.news.internal.generators.Sources;
+import org.parasift.train.news.internal.generators.Story;
+import org.parasift.train.news.internal.unrelated.Text.Kind;
+import org.parasift.train.news.internal.unrelated.Text.Line;
+import org.parasift.train.news.internal.unrelated.Text.Subject;
+import org.parasift.train.topic.TopicArticle;
+import org.parasift.train.topic.TopicLabel;
+
+/** Collects the texts that train the pass. Real articles count as story wherever the network keeps them. */
+public final class UnrelatedData {
+    /** Real advertisements, spam comments and soft news, relative to the data folder. */
+    private static final String PARAGRAPHS = "unrelated/paragraphs.jsonl.xz";
+
+    /** Model-written texts, relative to the label folder. */
+    private static final List<String> WRITTEN =
+            List.of("synthetic/unrelated-articles.jsonl", "synthetic/unrelated-paragraphs.jsonl");
+
+    /** Replaces every address in the real paragraphs, and so would give them away. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\S*example\\.com\\S*");
+
+    private static final int MAX_LINES = 60;
+
+    /** Longer appeals read like the news that they advertise. */
+    private static final int MAX_NOTICE = 160;
+
+    /** The topic probability from which an article without a topic label counts as geopolitics. */
+    private static final double ON_TOPIC = 0.8;
+
+    private final List<Text> texts = new ArrayList<>();
+    private final SortedMap<String, String> hashes = new TreeMap<>();
+    private final Set<String> articles = new HashSet<>();
+    private final ParagraphClassifier classifier;
+    private final Set<String> political;
+    private final Settings settings;
+
+    /**
+     * Creates an empty collection for a model with a network and a topic model.
+     *
+     * @param political the IDs of the articles from a collection on politics
+     */
+    public UnrelatedData(Model model, Set<String> political, Settings settings) {
+        this.political = political;
+        this.classifier = ParagraphClassifier.of(model).anyTopic();
+        this.settings = settings;
+    }
+
+    List<Text> texts() {
+        return texts;
+    }
+
+    /** Returns the SHA-256 hash of each file that {@link #readFiles} has read. */
+    SortedMap<String, String> hashes() {
+        return hashes;
+    }
+
+    /** Reads the files that only this pass needs, and throws {@link InputException} if one is malformed. */
+    public void readFiles(Path dataFolder, Path labelFolder) throws IOException {
+        Path real = dataFolder.resolve(PARAGRAPHS);
+        JsonLines.read(real, List.of("text", "kind", "language", "doc"), hashes, (json, number) -> {
+            String text = PLACEHOLDER.matcher(json.path("text").asText()).replaceAll("");
+            Line line = new Line(kind(json.path("kind").asText(), real, number), text);
+            add(new Text(
+                    json.path("language").asText(),
+                    Subject.ANY,
+                    false,
+                    json.path("doc").asText(),
+                    List.of(line)));
+        });
+        for (String name : WRITTEN) {
+            Path file = labelFolder.resolve(name);
+            JsonLines.read(
+                    file, List.of("language", "topic"), hashes, (json, number) -> add(written(json, file, number)));
+        }
+    }
+
+    private static Text written(JsonNode json, Path file, long number) {
+        List<Line> lines = new ArrayList<>();
+        for (JsonNode line : json.path("lines")) {
+            lines.add(new Line(
+                    kind(line.path(0).asText(), file, number), line.path(1).asText()));
+        }
+        if (lines.isEmpty() || lines.stream().anyMatch(line -> line.text().isBlank())) {
+            throw new InputException(file.toString(), number, "a text is missing", "lines of [kind, text]");
+        }
+        Subject subject = json.path("topic").asText().equals("geopolitics") ? Subject.GEOPOLITICS : Subject.ANY;
+        return new Text(
+                json.path("language").asText(), subject, true, lines.get(0).text(), lines);
+    }
+
+    private static Kind kind(String name, Path file, long number) {
+        return switch (name) {
+            case "story" -> Kind.STORY;
+            case "digression" -> Kind.DIGRESSION;
+            case "celebrity", "entertainment", "gadget", "lifestyle", "recipe", "sport" -> Kind.SOFT_NEWS;
+            case "advert", "comment-spam" -> Kind.ADVERTISEMENT;
+            case "notice" -> Kind.NOTICE;
+            default ->
+                throw new InputException(
+                        file.toString(), number, "kind '" + name + "'", "one that train/labels/README.md lists");
+        };
+    }
+
+    /** Adds the articles that train the topic model. */
+    public void addLabelled(List<TopicArticle> labelled) {
+        for (TopicArticle article : labelled) {
+            String language = article.language().isEmpty() ? LanguageDetector.ENGLISH : article.language();
+            Story story = new Story(
+                    article.id(),
+                    article.site(),
+                    language,
+                    article.title(),
+                    article.text().lines().toList());
+            addStory(story, any -> article.label() == TopicLabel.GEOPOLITICS);
+        }
+    }
+
+    /** Adds a sample of the network's unlabelled articles, and its English notices. */
+    public void addSources(Sources sources) {
+        Map<String, Integer> bySite = new HashMap<>();
+        for (Story story : sources.stories()) {
+            if (!articles.contains(story.id())
+                    && bySite.merge(story.site(), 1, Integer::sum) <= settings.integer("unrelated.site-articles")) {
+                addStory(story, this::isOnTopic);
+            }
+        }
+        addNotices(sources);
+    }
+
+    private boolean isOnTopic(Article article) {
+        return classifier.topic(article).orElseThrow().probability().orElse(0) >= ON_TOPIC;
+    }
+
+    private void addStory(Story story, Predicate<Article> isGeopolitics) {
+        String start = story.lines().stream().limit(MAX_LINES).collect(Collectors.joining("\n"));
+        Article article = ParagraphSplitter.split(story.id(), story.title() + "\n" + start);
+        List<Line> kept = classifier.classify(article).stream()
+                .filter(verdict -> verdict.probability(NewsExamples.SPAM) <= 0.5)
+                .map(verdict -> new Line(Kind.STORY, article.text(verdict.paragraph())))
+                .toList();
+        articles.add(story.id());
+        Subject otherwise = political.contains(story.id()) ? Subject.POLITICS : Subject.ANY;
+        Subject subject = isGeopolitics.test(article) ? Subject.GEOPOLITICS : otherwise;
+        add(new Text(story.language(), subject, false, story.id(), kept));
+    }
+
+    private void addNotices(Sources sources) {
+        Map<String, String> groups = new LinkedHashMap<>();
+        for (LabelledText text : sources.labelled()) {
+            if (text.language().equals(LanguageDetector.ENGLISH)) {
+                text.lines().stream()
+                        .filter(UnrelatedData::isPrompt)
+                        .forEach(line -> groups.putIfAbsent(line.text(), text.site()));
+            }
+        }
+        for (WrittenLine line : sources.written()) {
+            if (line.language().equals(LanguageDetector.ENGLISH) && isPrompt(line.paragraph())) {
+                groups.putIfAbsent(line.text(), line.text());
+            }
+        }
+        groups.forEach((text, group) -> add(
+                new Text(LanguageDetector.ENGLISH, Subject.ANY, false, group, List.of(new Line(Kind.NOTICE, text)))));
+    }
+
+    /** Other boilerplate, such as a menu item or a teaser, can have the wording of a headline. */
+    private static boolean isPrompt(SyntheticParagraph line) {
+        return line.spam()
+                && line.sure()
+                && line.kind().equals(Kinds.PROMO)
+                && line.text().length() <= MAX_NOTICE;
+    }
+
+    private void add(Text text) {
+        if (!text.lines().isEmpty()
+                && !ParagraphSplitter.trim(text.lines().get(0).text()).isEmpty()) {
+            texts.add(text);
+        }
+    }
+}

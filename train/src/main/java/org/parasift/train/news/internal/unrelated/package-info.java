@@ -1,0 +1,11 @@
+/**
+ * Trains the pass for advertisements and unrelated paragraphs.
+ *
+ * <p>Start with {@link org.parasift.train.news.internal.unrelated.UnrelatedTraining}. {@code UnrelatedData} collects each
+ * {@code Text}, and {@code ContentTraining} fits the word weights. {@code Insertions} then generates the articles from which a
+ * {@code RegressionTraining} learns what is out of place.
+ */
+@NullMarked
+package org.parasift.train.news.internal.unrelated;
+
+import org.jspecify.annotations.NullMarked;
