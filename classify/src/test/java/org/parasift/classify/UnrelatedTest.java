@@ -59,7 +59,7 @@ class UnrelatedTest {
         weights[Content.ADVERTISEMENT.ordinal()][row("casino", vectors)] = 100;
         weights[Content.NOTICE.ordinal()][row("cookie", vectors)] = 100;
         Regression soft = regression(Evidence.SOFT_NEWS);
-        ContentWeights content = ContentWeights.of(new float[] {-6, -6, -6, -6}, weights);
+        ContentWeights content = ContentWeights.of(new float[] {-6, -6, -6, 1}, weights);
         return NetworkRows.withUnrelated(
                 constant,
                 new UnrelatedModel(content, soft, soft, regression(Evidence.NOTICE), Optional.of(soft), List.of("fr")));

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pass;
 
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.features.Page;
@@ -44,19 +45,29 @@ final class StoryForm {
 
     private final Page page;
     private final int[] story;
-    private final boolean hasEntries;
+    private final String title;
     private final boolean hasSoftHeadline;
+
+    /** Null until it is needed, because the patterns read every paragraph. */
+    private @Nullable Boolean hasEntries;
 
     /** Reads an article, given the paragraphs of the page that are kept, and whether the first is soft news. */
     StoryForm(Page page, int[] story, String title, boolean opensSoftly) {
         this.page = page;
         this.story = story;
         this.hasSoftHeadline = opensSoftly && isHeading(0);
-        this.hasEntries = isRoundUpTitle(title)
-                || isRoundUpTitle(page.paragraphText(0))
-                || isRoundUpTitle(text(0))
-                || isLiveBlog()
-                || hasSections();
+        this.title = title;
+    }
+
+    private boolean hasEntries() {
+        if (hasEntries == null) {
+            hasEntries = isRoundUpTitle(title)
+                    || isRoundUpTitle(page.paragraphText(0))
+                    || isRoundUpTitle(text(0))
+                    || isLiveBlog()
+                    || hasSections();
+        }
+        return hasEntries;
     }
 
     private static boolean isRoundUpTitle(String line) {
@@ -113,7 +124,7 @@ final class StoryForm {
     /** Returns whether that paragraph is an item of a round-up, a live blog or a list, or the headline announces soft news. */
     boolean allowsSoftNews(int position) {
         String text = text(position);
-        return hasEntries
+        return hasEntries()
                 || hasSoftHeadline
                 || BULLET.matcher(text).lookingAt()
                 || (position > 1 && followsStory(position) && isFragment(text(position - 1), MAX_SECTION_NAME));

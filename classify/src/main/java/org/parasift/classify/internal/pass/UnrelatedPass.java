@@ -150,7 +150,10 @@ public final class UnrelatedPass implements Pass {
             Regression regression = hasWeakEvidence(unit, table) ? model.cautious() : model.inArticle();
             UnrelatedScorer own = new UnrelatedScorer(reader, regression, suspect.inputs());
             own.select(story[position], story[position]);
-            if (!suspect.standsOut() || isSetApart.test(unit.index) || isProtected(own.content(), form, position)) {
+            if (!suspect.hasClearContent()
+                    || !suspect.standsOut()
+                    || isSetApart.test(unit.index)
+                    || isProtected(own.content(), form, position)) {
                 own.protect();
             }
             UnitScores scores = new UnitScores(scorer);
