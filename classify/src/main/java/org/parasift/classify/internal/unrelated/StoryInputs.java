@@ -19,9 +19,8 @@ public final class StoryInputs {
     /** A paragraph with a lower score for soft news is never unrelated, however poorly it fits its article. */
     private static final double SUSPECT = 0;
 
-    // With a lower score for either content, a suspect is at most marked for review.
+    /** With a lower score, a suspect is at most marked for review. */
     private static final double CLEAR_SOFT_NEWS = 1.5;
-    private static final double CLEAR_INSERTION = 0.5;
 
     // Bound the scores of the other paragraphs, so that a single one cannot decide.
     private static final double LOWEST = -7;
@@ -55,8 +54,7 @@ public final class StoryInputs {
     public record Suspect(int position, Inputs inputs) {
         /** A poor fit alone is not enough, because a columnist's aside or figure of speech shares no word with its story. */
         public boolean hasClearContent() {
-            return inputs.get(Evidence.SOFT_NEWS) >= CLEAR_SOFT_NEWS
-                    && inputs.get(Evidence.INSERTION) >= CLEAR_INSERTION;
+            return inputs.get(Evidence.SOFT_NEWS) >= CLEAR_SOFT_NEWS;
         }
 
         /** The scores cannot tell one kind of soft news from another, so in a soft story only a clear advertisement stands out. */
