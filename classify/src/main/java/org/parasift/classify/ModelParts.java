@@ -67,7 +67,7 @@ record ModelParts(
         }
         if (unrelated != null
                 && !(scorer instanceof NetworkScorer own
-                        && unrelated.content().matches(own.network().vectors()))) {
+                        && unrelated.matches(own.network().vectors()))) {
             throw new IllegalArgumentException(
                     "a model for unrelated paragraphs requires a network with the same vocabulary");
         }

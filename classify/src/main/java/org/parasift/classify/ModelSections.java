@@ -29,6 +29,7 @@ import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.unrelated.UnrelatedTuning;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
@@ -36,7 +37,7 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC", "TOPV",
-        "FINE", "LANG", "LGID", "SEGM", "UNRL", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
@@ -115,6 +116,7 @@ final class ModelSections {
         out.optional("LGID", model.languageIdModel().map(LanguageIdModel::detector), LearnedDetector::write);
         out.optional("SEGM", model.segmentModel().map(SegmentModel::segmenter), Segmenter::write);
         out.optional("UNRL", model.unrelated(), UnrelatedModel::write);
+        out.optional("UNRT", model.unrelated().flatMap(UnrelatedModel::tuning), UnrelatedTuning::write);
         ModelContainer.writeOmitted(model.omittedRules(), out);
         if (!model.templates().isEmpty()) {
             out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
@@ -209,7 +211,7 @@ final class ModelSections {
                     file.optional("SEGM", Segmenter::read)
                             .map(SegmentModel::new)
                             .orElse(null),
-                    file.optional("UNRL", UnrelatedModel::read).orElse(null));
+                    readUnrelated(file));
             return new Model(parts, metadata);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
@@ -247,6 +249,12 @@ final class ModelSections {
         return file.has("TOPV")
                 ? file.required("TOPV", file.required("TOPC", TopicFilter::read)::readExtension)
                 : file.optional("TOPC", TopicFilter::read).orElse(null);
+    }
+
+    private static @Nullable UnrelatedModel readUnrelated(ModelContainer file) {
+        return file.has("UNRT")
+                ? file.required("UNRL", UnrelatedModel::read).fineTuned(file.required("UNRT", UnrelatedTuning::read))
+                : file.optional("UNRL", UnrelatedModel::read).orElse(null);
     }
 
     private static SortedMap<Long, String> readNames(ModelReader from) {

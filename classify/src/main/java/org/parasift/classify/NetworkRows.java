@@ -13,14 +13,16 @@ import org.parasift.classify.internal.network.NetworkInputs;
 import org.parasift.classify.internal.network.UnitRow;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.classify.internal.unrelated.TunableParagraph;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.unrelated.UnrelatedTuning;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.Article;
 
 /**
- * Extracts the training rows of a network, and puts the result into a model. Only {@code parasift train --shipped} and the benchmarks need it;
+ * Extracts the training rows of a network, and puts the result into a model. Only training and the benchmarks need it;
  * its rows and networks are internal, and may change in any release. Not thread-safe.
  */
 public final class NetworkRows {
@@ -59,6 +61,26 @@ public final class NetworkRows {
      */
     public static Model withUnrelated(Model model, UnrelatedModel unrelated) {
         return model.withUnrelated(unrelated);
+    }
+
+    /**
+     * {@return the paragraphs of an article whose scores in the pass for unrelated paragraphs can be fine-tuned}
+     *
+     * @param classifier any classifier; without that pass, the list is empty
+     * @param article the article
+     */
+    public static List<TunableParagraph> tunable(ParagraphClassifier classifier, Article article) {
+        return classifier.tunable(article);
+    }
+
+    /**
+     * {@return a model whose pass for unrelated paragraphs is corrected}
+     *
+     * @param model a model with that pass
+     * @param tuning a correction that was fitted to the model's {@link #tunable} paragraphs
+     */
+    public static Model fineTuned(Model model, UnrelatedTuning tuning) {
+        return model.withUnrelated(model.unrelated().orElseThrow().fineTuned(tuning));
     }
 
     /**

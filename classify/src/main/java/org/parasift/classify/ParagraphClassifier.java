@@ -24,6 +24,7 @@ import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.classify.internal.unrelated.TunableParagraph;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -457,6 +458,11 @@ public final class ParagraphClassifier {
                 : table(analyzer, article).ofLine(dropped.verdict.paragraph().index());
         return RemovalReasons.of(
                 dropped.verdict, unit.prediction, model.policy().dropLabel());
+    }
+
+    /** Returns what fine-tuning can change in the pass for unrelated paragraphs. */
+    List<TunableParagraph> tunable(Article article) {
+        return analyzers.use(analyzer -> analyzer.tunable(table(analyzer, article)));
     }
 
     /** Analyzes an article even if it is cached, so that benchmarks measure every call. Only {@link #anyTopic()} reuses scores. */

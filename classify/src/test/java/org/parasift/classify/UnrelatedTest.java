@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +20,7 @@ import org.parasift.classify.internal.unrelated.ContentWeights;
 import org.parasift.classify.internal.unrelated.Evidence;
 import org.parasift.classify.internal.unrelated.Regression;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.unrelated.UnrelatedTuning;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Subwords;
@@ -35,6 +38,8 @@ class UnrelatedTest {
             "The home side won the football match on Saturday with two late goals from their captain.";
     private static final String ADVERT =
             "Join the best casino on the web today and we will double the first deposit that you make.";
+    private static final String TRAFFIC =
+            "The council expects heavy traffic on the ring road on Friday while it repairs a water main.";
     private static final String NOTICE = "Review the cookie choices";
 
     private static final Model MODEL = model(-5);
@@ -217,6 +222,77 @@ class UnrelatedTest {
                 ParagraphSplitter.split("", article(ADVERT)),
                 (line, score, features, sparse) -> scores.add(score));
         assertThat(scores).containsExactly(-5.0, -5.0, -5.0, -5.0);
+    }
+
+    /** Adds a weight for one word to the pass. */
+    private static Model tuned(Model model, String word, float weight) {
+        SubwordVectors vectors = NetworkRows.networkOf(model).orElseThrow().vectors();
+        return NetworkRows.fineTuned(
+                model,
+                new UnrelatedTuning(new TreeMap<>(Map.of(row(word, vectors), weight)), new float[vectors.size()]));
+    }
+
+    private static ArticleCleaner cleaner(Model model) {
+        return ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic();
+    }
+
+    @Test
+    void fineTuningRemovesANewKindOfSpamAndKeepsADigression() {
+        ArticleCleaner tuned = cleaner(tuned(tuned(MODEL, "traffic", 100), "football", -100));
+        assertThat(reasons(CLEANER, article(TRAFFIC, SPORT))).containsExactly("unrelated to the topic");
+        assertThat(reasons(tuned, article(TRAFFIC, SPORT))).containsExactly("resembles text labelled as spam");
+        assertThat(reasons(tuned.keepUnrelated(), article(TRAFFIC, SPORT))).isEmpty();
+    }
+
+    @Test
+    void aStoryOnTheTopicOfLabelledSpamKeepsItsParagraphs() {
+        String text = String.join(
+                "\n", TRAFFIC, TRAFFIC.replace("Friday", "Monday"), STORY, TRAFFIC.replace("Friday", "Sunday"));
+        assertThat(reasons(cleaner(tuned(MODEL, "traffic", 100)), text + "\n" + TRAFFIC.replace("Friday", "Tuesday")))
+                .isEmpty();
+    }
+
+    @Test
+    void aQuotationGoesOnlyIfItCloselyResemblesLabelledSpam() {
+        String text = article("“" + SPORT + "”");
+        Model slightly = tuned(MODEL, "football", 15);
+        double change = explain(slightly, article(SPORT)).score()
+                - explain(MODEL, article(SPORT)).score();
+        assertThat(change).as("enough to drop it from even odds").isBetween(1.6, 4.3);
+        assertThat(reasons(cleaner(slightly), text)).isEmpty();
+        assertThat(reasons(cleaner(tuned(MODEL, "football", 100)), text)).hasSize(1);
+    }
+
+    private static Explanation explain(Model model, String text) {
+        return ParagraphClassifier.of(model).explain(ParagraphSplitter.split("", text), 2);
+    }
+
+    @Test
+    void theExplanationIncludesTheFineTunedWords() {
+        Explanation why = explain(tuned(MODEL, "traffic", 100), article(TRAFFIC));
+        assertThat(why.strongest(1).get(0).feature()).isEqualTo("word:traffic");
+        assertThat(why.reasons().stream().mapToDouble(Reason::contribution).sum())
+                .isEqualTo(why.score());
+    }
+
+    @Test
+    void fineTuningIsStoredAndSurvivesOtherChanges() {
+        Model tuned = tuned(tuned(MODEL, "traffic", 60), "traffic", 40).withSubjectThreshold(0);
+        assertThat(explain(ModelFile.parse(ModelFile.bytes(tuned)), article(TRAFFIC))
+                        .score())
+                .isEqualTo(
+                        explain(tuned(MODEL, "traffic", 100), article(TRAFFIC)).score());
+    }
+
+    @Test
+    void fineTuningForAnotherVocabularyOrOutOfRangeIsRefused() {
+        int size = NetworkRows.networkOf(MODEL).orElseThrow().vectors().size();
+        assertThat(List.of(
+                        new UnrelatedTuning(new TreeMap<>(Map.of(-1, 1f)), new float[size]),
+                        new UnrelatedTuning(new TreeMap<>(), new float[size + 1])))
+                .allSatisfy(tuning -> assertThatThrownBy(() -> NetworkRows.fineTuned(MODEL, tuning))
+                        .hasMessageContaining("same vocabulary"));
+        assertThatThrownBy(() -> tuned(MODEL, "traffic", Float.NaN)).hasMessageContaining("weight NaN");
     }
 
     @Test

@@ -4,21 +4,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FineTuning;
 import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.tribuo.internal.LogisticRegression;
 
 /**
  * Fits the linear correction of a model's spam score.
  *
- * <p>The model's calibrated log-odds should enter the regression as an offset, which LibLinear does not support. They are
- * therefore a feature, and pseudo-examples hold its weight near 1 and the intercept near 0: in these examples the base model
- * gives odds of 11 to 1 and is right 11 times out of 12.
+ * <p>The model's calibrated log-odds enter the regression as an {@linkplain LogisticRegression#pinOffset offset}.
  *
  * <p>Three things keep the correction near zero wherever the labels say nothing. Words that are common in stories get a
  * {@link WordPenalty}. Spam that the base model takes for story text is left out unless it recurs: it is usually another
@@ -40,13 +39,10 @@ final class CorrectionFit {
     private static final double STORY_WITH_MANY = -8;
 
     /** More such paragraphs in one article are other articles, even if they recur. */
-    private static final int LONGEST_NOTICE = 6;
+    static final int LONGEST_NOTICE = 6;
 
     /** A notice that reads like story counts this often. Otherwise three labels leave it just below the drop threshold. */
     private static final int NOTICE_COPIES = 2;
-
-    private static final int ODDS = 11;
-    private static final int MAX_PRIOR_ROUNDS = 160;
 
     private final double release;
     private final Calibration.Platt platt;
@@ -91,10 +87,12 @@ final class CorrectionFit {
 
     /** Fits the correction. The rows may be empty. */
     Result of(List<TrainingRow> all) {
-        List<TrainingRow> rows = learnable(all).stream().map(this::penalized).toList();
+        List<TrainingRow> rows =
+                all.stream().filter(learnable(all)).map(this::penalized).toList();
         double flag = FLAG_VALUE * release;
         LogisticRegression regression = new LogisticRegression();
-        addPrior(regression, (int) Math.min(MAX_PRIOR_ROUNDS, Math.ceil(1 / (release * release))));
+        regression.pinOffset(
+                DesignMatrix.BASE, (int) Math.min(LogisticRegression.FIRMLY, Math.ceil(1 / (release * release))));
         DesignMatrix design = new DesignMatrix(rows, flag);
         for (int r = 0; r < rows.size(); r++) {
             TrainingRow row = rows.get(r);
@@ -116,15 +114,20 @@ final class CorrectionFit {
         return new Result(scale, bias, weights.keys(), values, flag > 0, fit.provenance());
     }
 
-    /** Returns the rows that enter the regression. */
-    List<TrainingRow> learnable(List<TrainingRow> rows) {
+    /** Returns the labels that do not enter the regression. */
+    List<Example> leftOut(List<TrainingRow> rows) {
+        return rows.stream()
+                .filter(learnable(rows).negate())
+                .map(TrainingRow::label)
+                .toList();
+    }
+
+    private Predicate<TrainingRow> learnable(List<TrainingRow> rows) {
         Map<Integer, Long> perArticle = rows.stream()
                 .filter(row -> row.recurs() && isSpamLikeStory(row))
                 .collect(Collectors.groupingBy(TrainingRow::article, Collectors.counting()));
-        return rows.stream()
-                .filter(row -> !isSpamLikeStory(row)
-                        || (row.recurs() && perArticle.getOrDefault(row.article(), 0L) <= LONGEST_NOTICE))
-                .toList();
+        return row ->
+                !isSpamLikeStory(row) || (row.recurs() && perArticle.getOrDefault(row.article(), 0L) <= LONGEST_NOTICE);
     }
 
     private boolean isSpamLikeStory(TrainingRow row) {
@@ -156,14 +159,5 @@ final class CorrectionFit {
     /** Returns the lowest drop threshold that may be selected. Only many articles have enough story to check a lower one on. */
     static double lowestThreshold(DecisionPolicy base, int newArticles) {
         return newArticles < MANY_ARTICLES ? base.drop() : Math.min(base.drop(), 0.5);
-    }
-
-    private static void addPrior(LogisticRegression regression, int rounds) {
-        double logOdds = StrictMath.log(ODDS);
-        for (int i = 0; i < rounds * (ODDS + 1); i++) {
-            boolean right = i % (ODDS + 1) != 0;
-            regression.add(right, new TreeMap<>(Map.of(DesignMatrix.BASE, logOdds)));
-            regression.add(!right, new TreeMap<>(Map.of(DesignMatrix.BASE, -logOdds)));
-        }
     }
 }

@@ -36,7 +36,8 @@ import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Fine-tunes a news model on labelled articles. The network or trees and the calibration stay as they are. A logistic regression
- * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and the topic filter follows the labels: an article whose
+ * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and a second one
+ * teaches the remaining labels to the pass for unrelated paragraphs. The topic filter follows the labels: an article whose
  * paragraphs are all labelled spam is off-topic. The drop threshold is selected to keep as much of the labelled story as the
  * base model does.
  *
@@ -159,7 +160,7 @@ public final class FineTuner {
                 .toList());
         List<TopicFit.Labelled> topics = new ArrayList<>();
         List<TrainingRow> paragraphs = new ArrayList<>();
-        List<Article> teaching = new ArrayList<>();
+        List<List<Example>> teaching = new ArrayList<>();
         for (int a = 0; a < articles.size(); a++) {
             List<Example> own = articles.get(a);
             Extracted article = extracted.get(a);
@@ -174,10 +175,10 @@ public final class FineTuner {
                     TrainingRow.Input input = article.inputs().get(row.paragraph());
                     if (input != null) {
                         boolean recurs = isSpam(row) && recurrence.recurs(row);
-                        paragraphs.add(new TrainingRow(input, isSpam(row), teaching.size(), recurs));
+                        paragraphs.add(new TrainingRow(row, input, teaching.size(), recurs));
                     }
                 }
-                teaching.add(own.get(0).article());
+                teaching.add(own);
             }
         }
         TopicFit topic = TopicFit.of(base, topics);
@@ -187,11 +188,18 @@ public final class FineTuner {
         manifest.put(TOPIC, topic.description());
         manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
         Model model = topic.model().withManifest(manifest);
-        int newArticles = teaching.size() - known.copies(teaching).size();
-        return paragraphs.isEmpty() ? model : corrected(model, paragraphs, newArticles, dropThreshold);
+        if (paragraphs.isEmpty()) {
+            return model;
+        }
+        List<Article> taught =
+                teaching.stream().map(own -> own.get(0).article()).toList();
+        int newArticles = taught.size() - known.copies(taught).size();
+        CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
+        Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
+        return withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs));
     }
 
-    private static boolean isSpam(Example row) {
+    static boolean isSpam(Example row) {
         return row.label().equals(SPAM);
     }
 
@@ -210,14 +218,12 @@ public final class FineTuner {
     }
 
     /** Adds the correction and its drop threshold to a model. */
-    private Model corrected(Model model, List<TrainingRow> rows, int newArticles, OptionalDouble dropThreshold) {
-        CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
+    private Model corrected(
+            Model model, List<TrainingRow> rows, CorrectionFit fit, int newArticles, OptionalDouble dropThreshold) {
         CorrectionFit.Result fitted = fit.of(rows);
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.putAll(fitted.provenance());
         manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
-        manifest.put(
-                LEFT_OUT, Integer.toString(rows.size() - fit.learnable(rows).size()));
         double drop = base.policy().drop();
         if (hasSelectedThresholds()) {
             manifest.put(THRESHOLD, "that of the base model");
@@ -228,6 +234,20 @@ public final class FineTuner {
         }
         Model tuned = model.fineTuned(fitted.tuning()).withManifest(manifest);
         return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
+    }
+
+    /** Teaches a model's pass for unrelated paragraphs, if any, and counts the labels that neither fit has used. */
+    private static Model withUnrelatedPass(Model model, List<List<Example>> articles, List<Example> leftOut) {
+        Model tuned = model;
+        long unused = leftOut.size();
+        if (model.removesUnrelated()) {
+            UnrelatedFit fit = new UnrelatedFit(model, articles);
+            tuned = fit.fit();
+            unused = leftOut.stream().filter(fit::leavesOut).count();
+        }
+        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
+        manifest.put(LEFT_OUT, Long.toString(unused));
+        return tuned.withManifest(manifest);
     }
 
     /** Returns whether the user tuned or set the base model's thresholds, which then stay as they are. */

@@ -5,11 +5,10 @@ import java.util.Map;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
-import org.parasift.train.io.Resources;
 
 /**
  * Penalizes the weight of a word in proportion to its frequency in story text, because changing it would move every story. The
- * frequencies come from a sample of model-written news, mostly in English. Immutable and thread-safe.
+ * frequencies come from the {@link StorySample}. Immutable and thread-safe.
  */
 final class WordPenalty {
     private final Map<Long, Integer> paragraphs = new HashMap<>();
@@ -17,7 +16,7 @@ final class WordPenalty {
     WordPenalty(FeatureExtractor extractor) {
         Page page = new Page();
         FeatureVector words = new FeatureVector();
-        Resources.text(WordPenalty.class, "story-sample.txt").lines().forEach(line -> {
+        StorySample.PARAGRAPHS.forEach(line -> {
             page.open(line, extractor.tokenizer());
             extractor.bags(page, 0, words);
             for (int i = 0; i < words.size(); i++) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.pass.LinePass;
+import org.parasift.classify.internal.pass.UnrelatedPass;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.unit.ArticleAnalyzer;
@@ -16,6 +17,7 @@ import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.SegmentFinder;
 import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.classify.internal.unrelated.TunableParagraph;
 import org.parasift.text.Article;
 
 /**
@@ -189,6 +191,11 @@ public final class Analyzer implements ArticleAnalyzer {
         textTable.reset(settings);
         selected.run(textTable);
         return textTable;
+    }
+
+    /** Returns what fine-tuning can change in the pass for unrelated paragraphs, for the table that was returned last. */
+    public List<TunableParagraph> tunable(UnitTable table) {
+        return unrelatedBlocks instanceof UnrelatedPass pass ? pass.tunable(table) : List.of();
     }
 
     /** Returns the table that every article and single text is analyzed in. */

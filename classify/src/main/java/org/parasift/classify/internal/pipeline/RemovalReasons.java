@@ -14,7 +14,6 @@ import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
 import org.parasift.classify.internal.unit.UnitPrediction;
-import org.parasift.classify.internal.unrelated.Content;
 
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {
@@ -45,7 +44,7 @@ public final class RemovalReasons {
             return scorer.template().reason();
         }
         if (prediction.scores().scorer() instanceof UnrelatedScorer scorer) {
-            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofContent(scorer.content());
+            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofUnrelated(scorer);
         }
         if (prediction.scores().scorer().readsMarkup()) {
             return ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
@@ -61,8 +60,11 @@ public final class RemovalReasons {
         return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabel);
     }
 
-    private static String ofContent(Content content) {
-        return switch (content) {
+    private static String ofUnrelated(UnrelatedScorer scorer) {
+        if (scorer.isTaught()) {
+            return "resembles text labelled as spam";
+        }
+        return switch (scorer.content()) {
             case SOFT_NEWS, INSERTION -> "unrelated to the topic";
             case ADVERTISEMENT -> "advertisement";
             case NOTICE -> NOTICE;

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.score;
 
 import java.util.List;
+import java.util.Map;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
@@ -10,7 +11,10 @@ import org.parasift.classify.internal.unrelated.Evidence;
 import org.parasift.classify.internal.unrelated.Inputs;
 import org.parasift.classify.internal.unrelated.ParagraphWords;
 import org.parasift.classify.internal.unrelated.Regression;
+import org.parasift.classify.internal.unrelated.TunableParagraph;
+import org.parasift.classify.internal.unrelated.TuningFeatures;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.Page;
 
 /** Holds and explains the score that an {@link UnrelatedModel} gives one paragraph. Reusable; owned by one thread. */
@@ -24,13 +28,31 @@ public final class UnrelatedScorer implements UnitScorer {
     /** The highest score of a protected paragraph: just below even odds, which the default thresholds mark for review. */
     private static final double PROTECTED = -0.125;
 
+    /** How much of a change from fine-tuning only offsets a safeguard, unless that is for weak evidence. */
+    public static final double SAFEGUARD_MARGIN = 2.875;
+
     private final Reader reader;
     private final Regression regression;
     private final Inputs inputs;
     private int first;
     private int last;
-    private boolean isProtected;
+    private Safeguard safeguard = Safeguard.NONE;
+    private double tuning;
     private boolean hasDoubtfulTopic;
+
+    /** Why the score of a paragraph is limited. */
+    public enum Safeguard {
+        NONE,
+
+        /** Its words point to advertising or soft news, but not clearly. */
+        WEAK_EVIDENCE,
+
+        /** It is a quotation, a heading or the like, or its story is soft news too. */
+        STORY_FORM,
+
+        /** Only fine-tuning suspects it. */
+        NO_EVIDENCE
+    }
 
     /** What the scorers of one page share. */
     public record Reader(UnrelatedModel model, Page page, ParagraphWords words, OutputLayer outputLayer) {}
@@ -47,9 +69,19 @@ public final class UnrelatedScorer implements UnitScorer {
         last = lastParagraph;
     }
 
-    /** Limits the score, because a safeguard applies to the paragraph. */
-    public void protect() {
-        isProtected = true;
+    /** Returns the first paragraph that the inputs describe. */
+    public int paragraph() {
+        return first;
+    }
+
+    /** Limits the score. */
+    public void protect(Safeguard reason) {
+        safeguard = reason;
+    }
+
+    /** Sets what fine-tuning adds to the log-odds. */
+    public void setTuning(double change) {
+        tuning = change;
     }
 
     /** Sets whether the topic filter marks the paragraph for review, which its probability should then show. */
@@ -58,8 +90,32 @@ public final class UnrelatedScorer implements UnitScorer {
     }
 
     public double logOdds() {
+        return tuning > 0 ? Math.max(untuned(), beforeIncrease() + tuning) : untuned() + tuning;
+    }
+
+    private double untuned() {
         double score = hasDoubtfulTopic ? Math.max(DOUBTFUL, regression.score(inputs)) : regression.score(inputs);
-        return isProtected ? Math.min(score, PROTECTED) : score;
+        return safeguard == Safeguard.NONE ? score : Math.min(score, PROTECTED);
+    }
+
+    /** A protected paragraph goes only if it closely resembles labelled spam. */
+    private double beforeIncrease() {
+        return switch (safeguard) {
+            case NONE, WEAK_EVIDENCE -> untuned();
+            case STORY_FORM, NO_EVIDENCE -> Math.min(untuned(), PROTECTED - SAFEGUARD_MARGIN);
+        };
+    }
+
+    /** Returns whether the paragraph is suspected only because it resembles labelled spam. */
+    public boolean isTaught() {
+        return tuning > 0 && (safeguard == Safeguard.NO_EVIDENCE || Logistic.of(untuned()) < NOTABLE);
+    }
+
+    /** Describes the paragraph for fine-tuning, given its lines. */
+    public TunableParagraph tunable(List<Integer> lines) {
+        reader.words.read(reader.page, first, last);
+        return new TunableParagraph(
+                lines, beforeIncrease() + tuning, safeguard != Safeguard.NO_EVIDENCE, TuningFeatures.of(reader.words));
     }
 
     /** Returns what the paragraph is most like. */
@@ -90,13 +146,18 @@ public final class UnrelatedScorer implements UnitScorer {
     @Override
     public Explanation explain(Verdict verdict, int unit, int output) {
         reader.words.read(reader.page, first, last);
-        List<Reason> reasons = regression.explain(inputs, reader.model.content(), reader.words, reader.page.chars());
-        if (logOdds() != regression.score(inputs)) {
-            reasons.add(new Reason(
-                    isProtected ? "unrelated:protected" : "unrelated:doubtful",
-                    1,
-                    logOdds() - regression.score(inputs)));
+        char[] chars = reader.page.chars();
+        Map<String, Double> terms = regression.terms(inputs, reader.model.content(), reader.words, chars);
+        if (tuning != 0) {
+            reader.model.tuning().orElseThrow().explain(tuning, reader.words, chars, terms);
         }
+        double limit = logOdds() - tuning - regression.score(inputs);
+        if (limit != 0) {
+            terms.put(safeguard == Safeguard.NONE ? "unrelated:doubtful" : "unrelated:protected", limit);
+        }
+        List<Reason> reasons = terms.entrySet().stream()
+                .map(term -> new Reason(term.getKey(), 1, term.getValue()))
+                .toList();
         return new Explanation(verdict, outputLayer().labels().get(1), output, logOdds(), reasons);
     }
 }

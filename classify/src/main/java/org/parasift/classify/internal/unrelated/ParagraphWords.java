@@ -4,9 +4,11 @@ import org.parasift.classify.internal.topic.FoldedSubwords;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;
 import org.parasift.features.Subwords;
+import org.parasift.features.internal.network.RowSum;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.features.text.ArticleEntries;
 import org.parasift.features.text.WordEntries;
+import org.parasift.token.Tokenizer;
 
 /** The distinct subwords at the start of a paragraph. Reusable; owned by one thread. */
 public final class ParagraphWords {
@@ -16,6 +18,9 @@ public final class ParagraphWords {
     private final Idf lengths;
     private final Subwords vocabulary;
     private final Subwords.Sink sink = this::add;
+
+    private final RowSum sum;
+    private final int dimensions;
 
     /** One bit per row of the vocabulary. */
     private final long[] seen;
@@ -29,6 +34,8 @@ public final class ParagraphWords {
     public ParagraphWords(SubwordVectors vectors) {
         this.lengths = vectors.weights();
         this.vocabulary = new Subwords(lengths.table(), true);
+        this.sum = new RowSum(vectors.vectors());
+        this.dimensions = vectors.size();
         this.seen = new long[lengths.size() / Long.SIZE + 1];
     }
 
@@ -76,6 +83,21 @@ public final class ParagraphWords {
     /** Returns the divisor that makes sums over long and short paragraphs comparable. */
     public double norm() {
         return norm;
+    }
+
+    /** Returns the sum of the vectors of the subwords from {@code from} to {@code to}, exclusive. */
+    float[] vectorSum(int from, int to) {
+        for (int i = from; i < to; i++) {
+            sum.add(rows[i]);
+        }
+        float[] vector = new float[dimensions];
+        sum.moveTo(vector, 0, 1);
+        return vector;
+    }
+
+    /** Returns the folded word that contains a subword, as a feature name. */
+    String feature(int subword, char[] chars) {
+        return "word:" + Tokenizer.fold(new String(chars, starts[subword], ends[subword] - starts[subword]));
     }
 
     /** Returns the offset of the word that contains a subword. */

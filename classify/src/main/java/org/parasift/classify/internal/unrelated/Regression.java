@@ -1,15 +1,11 @@
 package org.parasift.classify.internal.unrelated;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import org.parasift.classify.Reason;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.tree.TreeNodes;
-import org.parasift.token.Tokenizer;
 
 /** A logistic regression from {@link Inputs} to the log-odds of spam. Immutable and thread-safe. */
 public final class Regression {
@@ -51,9 +47,9 @@ public final class Regression {
         return weights[input.ordinal()] * (inputs.get(input) - means[input.ordinal()]);
     }
 
-    /** Returns a mutable list of the bias, the words and the groups of other inputs, which sum exactly to the score. */
-    public List<Reason> explain(Inputs inputs, ContentWeights content, ParagraphWords words, char[] chars) {
-        Map<String, Double> terms = new LinkedHashMap<>();
+    /** Returns the bias, the words and the groups of other inputs by feature name. They sum exactly to the score. */
+    public Map<String, Double> terms(Inputs inputs, ContentWeights content, ParagraphWords words, char[] chars) {
+        Map<String, Double> terms = new LinkedHashMap<>(Map.of("bias", 0.0));
         for (Evidence input : Evidence.ALL) {
             double weight = weights[input.ordinal()];
             if (weight == 0) {
@@ -63,19 +59,18 @@ public final class Regression {
                 terms.merge(input.feature, term(input, inputs), Double::sum);
             } else if (inputs.get(input) > input.floor) {
                 for (int i = 0; i < words.size(); i++) {
-                    String word = Tokenizer.fold(new String(chars, words.start(i), words.end(i) - words.start(i)));
-                    terms.merge("word:" + word, weight * content.term(input.content, words, i), Double::sum);
+                    terms.merge(words.feature(i, chars), weight * content.term(input.content, words, i), Double::sum);
                 }
             }
         }
-        List<Reason> reasons = new ArrayList<>();
-        terms.forEach((feature, term) -> reasons.add(new Reason(feature, 1, fixedPoint(term))));
-        double explained = reasons.stream().mapToDouble(Reason::contribution).sum();
-        reasons.add(0, new Reason("bias", 1, score(inputs) - explained));
-        return reasons;
+        terms.replaceAll((feature, term) -> fixedPoint(term));
+        double explained =
+                terms.values().stream().mapToDouble(Double::doubleValue).sum();
+        terms.put("bias", score(inputs) - explained);
+        return terms;
     }
 
-    private static double fixedPoint(double value) {
+    static double fixedPoint(double value) {
         return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
     }
 

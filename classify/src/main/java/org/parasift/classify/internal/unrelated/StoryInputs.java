@@ -3,6 +3,7 @@ package org.parasift.classify.internal.unrelated;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
@@ -50,8 +51,14 @@ public final class StoryInputs {
      * A paragraph that may be unrelated.
      *
      * @param position its index in the story
+     * @param readsSoft whether it reads like advertising or soft news; if not, it was described on request
      */
-    public record Suspect(int position, Inputs inputs) {
+    public record Suspect(int position, Inputs inputs, boolean readsSoft) {
+        /** Returns whether the story starts with this paragraph, and announces soft news with it. */
+        public boolean isSoftOpening() {
+            return position == 0 && readsSoft && !inputs.isAdvertisement();
+        }
+
         /** A poor fit alone is not enough, because a columnist's aside or figure of speech shares no word with its story. */
         public boolean hasClearContent() {
             return inputs.get(Evidence.SOFT_NEWS) >= CLEAR_SOFT_NEWS;
@@ -73,16 +80,21 @@ public final class StoryInputs {
 
     /** Describes the suspects among some paragraphs of a page. A long story is read in windows, so time is linear. */
     public List<Suspect> suspects(Page page, int[] story) {
+        return suspects(page, story, position -> false);
+    }
+
+    /** Also describes the paragraphs at the {@code requested} positions in the story. */
+    public List<Suspect> suspects(Page page, int[] story, IntPredicate requested) {
         List<Suspect> suspects = new ArrayList<>();
         for (int next = 0; story.length > 1 && next < story.length; ) {
             Window window = Window.of(next, story.length);
-            addSuspects(page, Arrays.copyOfRange(story, window.start(), window.end()), window, suspects);
+            addSuspects(page, Arrays.copyOfRange(story, window.start(), window.end()), window, requested, suspects);
             next = window.scoredEnd();
         }
         return suspects;
     }
 
-    private void addSuspects(Page page, int[] story, Window window, List<Suspect> into) {
+    private void addSuspects(Page page, int[] story, Window window, IntPredicate requested, List<Suspect> into) {
         double[] soft = new double[story.length];
         double[] advertising = new double[story.length];
         double lowest = Double.POSITIVE_INFINITY;
@@ -95,7 +107,8 @@ public final class StoryInputs {
         int earlier = into.size();
         for (int i = window.scoredStart() - window.start(); i < window.scoredEnd() - window.start(); i++) {
             // The lowest paragraph is no suspect, so a story is never emptied.
-            if (soft[i] <= Math.max(SUSPECT, lowest) || length(page, story[i]) < MIN_LENGTH) {
+            boolean readsSoft = soft[i] > Math.max(SUSPECT, lowest) && length(page, story[i]) >= MIN_LENGTH;
+            if (!readsSoft && !requested.test(window.start() + i)) {
                 continue;
             }
 
@@ -110,7 +123,7 @@ public final class StoryInputs {
             }
             describePosition(i, story.length, inputs);
             cohesion.describe(i, inputs);
-            into.add(new Suspect(window.start() + i, inputs));
+            into.add(new Suspect(window.start() + i, inputs, readsSoft));
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.parasift.train.fit.Provenances;
 import org.tribuo.MutableDataset;
 import org.tribuo.classification.Label;
@@ -17,6 +18,10 @@ import org.tribuo.provenance.SimpleDataSourceProvenance;
 
 /** Fits an L2-regularized binary logistic regression over numbered features with Tribuo's pure-Java LibLinear trainer. */
 public final class LogisticRegression {
+    /** The number of rounds at which {@link #pinOffset} leaves an offset nearly fixed. */
+    public static final int FIRMLY = 160;
+
+    private static final int ODDS = 11;
     private static final int MAX_ITERATIONS = 100;
     private static final double TOLERANCE = 1e-4;
 
@@ -46,6 +51,19 @@ public final class LogisticRegression {
         dataset.add(new ArrayExample<>(positive ? POSITIVE : NEGATIVE, sortedNames, values));
     }
 
+    /**
+     * Makes a feature of log-odds an offset, which LibLinear does not support. Pseudo-examples hold its weight near 1 and
+     * the intercept near 0: in each round, the feature gives odds of 11 to 1 and is right 11 times out of 12.
+     */
+    public void pinOffset(int feature, int rounds) {
+        double logOdds = StrictMath.log(ODDS);
+        for (int i = 0; i < rounds * (ODDS + 1); i++) {
+            boolean right = i % (ODDS + 1) != 0;
+            add(right, new TreeMap<>(Map.of(feature, logOdds)));
+            add(!right, new TreeMap<>(Map.of(feature, -logOdds)));
+        }
+    }
+
     private String name(int feature) {
         while (names.size() <= feature) {
             names.add(Integer.toHexString(FIRST_NAME + names.size()));
@@ -61,8 +79,13 @@ public final class LogisticRegression {
      * @param negativeWeight the weight of a negative example relative to a positive one
      */
     public Fit fit(int features, double cost, float negativeWeight) {
+        return fit(features, cost, negativeWeight, TOLERANCE);
+    }
+
+    /** Fits the examples until the gradient has shrunk by the factor {@code tolerance}. */
+    public Fit fit(int features, double cost, float negativeWeight, double tolerance) {
         LibLinearClassificationTrainer trainer = new LibLinearClassificationTrainer(
-                new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, TOLERANCE);
+                new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, tolerance);
         if (negativeWeight != 1) {
             trainer.setLabelWeights(Map.of(NEGATIVE, negativeWeight));
         }

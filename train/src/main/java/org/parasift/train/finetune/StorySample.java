@@ -1,0 +1,12 @@
+package org.parasift.train.finetune;
+
+import java.util.List;
+import org.parasift.train.io.Resources;
+
+/** Paragraphs of model-written news, mostly in English, which stand for the stories that the user has not labelled. */
+final class StorySample {
+    static final List<String> PARAGRAPHS =
+            Resources.text(StorySample.class, "story-sample.txt").lines().toList();
+
+    private StorySample() {}
+}
