@@ -15,7 +15,8 @@ from ._errors import ProcessError, RecordError, warn
 from ._options import flags
 from ._templates import Templates
 
-_PROGRESS = re.compile(r"^ *\d+ %.*\n", re.MULTILINE)
+_PROGRESS = re.compile(r"^(?: *\d+ %|start  ).*\n", re.MULTILINE)
+_FILES = re.compile(r"^(?:wrote|use it) .*\n(?: {10}.*\n)*", re.MULTILINE)
 _WARNING = re.compile(r"^parasift: (.*)", re.MULTILINE)
 _SKIPPED = re.compile(r"^parasift: (.*\bskipped)\b", re.MULTILINE)
 
@@ -30,7 +31,7 @@ class Output:
     @property
     def summary(self) -> str:
         """The scores, without the list of files written."""
-        return self.stdout.partition("\nwrote ")[0].rstrip()
+        return _FILES.sub("", self.stdout).rstrip()
 
     def warn_about_skipped_texts(self) -> None:
         for message in _SKIPPED.findall(self.stderr):

@@ -144,7 +144,7 @@ public final class TemplateFile {
     private static MalformedDataException withoutOptionHint(MalformedDataException problem) {
         String message = String.valueOf(problem.getMessage())
                 .replace("; see --encoding", "; " + SAVE_AS)
-                .replaceFirst("; see --[a-z-]+\\)$", ")")
+                .replaceFirst("; see --[a-z-]+(?:, or [^)]+)?\\)$", ")")
                 .replaceFirst(" \\(see --[a-z-]+\\)", "");
         return new MalformedDataException(problem.line(), message);
     }

@@ -43,6 +43,9 @@ public final class FineTuneRun {
     /** A smaller difference in F1 may print as a tie. */
     private static final double VISIBLE = 0.001;
 
+    /** The steps that progress counts. The caller has done the first, which is reading the data. */
+    private static final int STEPS = 6;
+
     private final Corpus corpus;
     private final TrainRun.Settings settings;
     private final Base base;
@@ -97,25 +100,27 @@ public final class FineTuneRun {
             throw new IllegalArgumentException("fine-tuning requires articles labelled " + LABELS);
         }
         TrainingOutput.requireFile(settings.output());
-        progress.step("fine-tuning", 0, 4);
+        progress.step("fine-tuning", 1, STEPS);
         return new FineTuneRun(corpus, settings, base).run(progress);
     }
 
     private Result run(TrainRun.Progress progress) throws IOException {
-        progress.step("training from scratch", 0, 4);
+        progress.step("training from scratch", 2, STEPS);
         List<Fold> scratchFolds = new ArrayList<>();
         TrainedModel scratch = TrainRun.train(corpus, settings, List.of(), (what, done, of) -> {}, scratchFolds::add);
-        progress.step("cross-validating the fine-tuned model", 1, 4);
+        progress.step("cross-validating the fine-tuned model", 3, STEPS);
         List<Fold> tunedFolds = crossValidate(scratch.split());
-        progress.step("cross-validating by site", 2, 4);
         Scored heldOut = scored(scratch.predictions(), tunedFolds);
-        Optional<Scored> bySite = TrainRun.siteSplit(corpus, settings)
-                .map(sites -> scored(
-                        TrainRun.crossValidate(corpus, settings, sites), allKnown ? List.of() : crossValidate(sites)));
+        Optional<Split> siteSplit = TrainRun.siteSplit(corpus, settings);
+        if (siteSplit.isPresent()) {
+            progress.step("cross-validating by site", 4, STEPS);
+        }
+        Optional<Scored> bySite = siteSplit.map(sites ->
+                scored(TrainRun.crossValidate(corpus, settings, sites), allKnown ? List.of() : crossValidate(sites)));
         Baseline baseline = baseline(heldOut);
         Optional<String> forScratch = reasonForScratch(heldOut, bySite, baseline);
 
-        progress.step("writing", 3, 4);
+        progress.step("writing", 5, STEPS);
         TrainedModel chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
         for (Fold fold : forScratch.isPresent() ? scratchFolds : tunedFolds) {
             progress.fold(fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold.predictions()));
@@ -131,7 +136,7 @@ public final class FineTuneRun {
                         + ". Check the labels, or raise --drop-threshold."));
         TrainRun.Result result = TrainRun.write(
                 corpus, chosen.warned(warnings), settings, json -> completeMetrics(json, scratch, selection));
-        progress.step("done", 4, 4);
+        progress.step("done", STEPS, STEPS);
         return new Result(result, selection);
     }
 

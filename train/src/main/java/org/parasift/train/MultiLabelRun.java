@@ -20,6 +20,7 @@ import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.BinaryRelevance;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.tuning.GuessingCheck;
 
 /**
  * Trains a model that assigns several labels to a text, as {@code parasift train --multi-label} does. It fits one linear
@@ -131,7 +132,7 @@ public final class MultiLabelRun {
                 split,
                 tried,
                 new Tried(best.candidate(), best.scores()),
-                warnings(corpus),
+                warnings(corpus, best.scores()),
                 List.of(files.model(), files.manifest(), files.metrics()));
     }
 
@@ -189,8 +190,9 @@ public final class MultiLabelRun {
                 Fitter.GOLDEN);
     }
 
-    private static List<String> warnings(MultiLabelCorpus corpus) {
+    private static List<String> warnings(MultiLabelCorpus corpus, MultiLabelScores scores) {
         List<String> warnings = new ArrayList<>();
+        GuessingCheck.warning(scores).ifPresent(warnings::add);
         warnings.add("the thresholds were chosen on these folds, so the scores are optimistically biased.");
         if (IntStream.range(0, corpus.size())
                 .allMatch(text -> corpus.labels(text).size() < 2)) {

@@ -246,7 +246,7 @@ public final class TrainRun {
                 trained.evaluation(),
                 trained.predictions(),
                 model,
-                trained.warnings(),
+                trained.checked().warnings(),
                 files.model(),
                 files.manifest(),
                 files.metrics());

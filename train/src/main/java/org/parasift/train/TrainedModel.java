@@ -8,6 +8,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** A model and its cross-validation, before anything is written. */
 record TrainedModel(
@@ -19,6 +20,13 @@ record TrainedModel(
     TrainedModel warned(List<String> first) {
         List<String> all = Stream.concat(first.stream(), warnings.stream()).toList();
         return new TrainedModel(split, evaluation, predictions, model, all);
+    }
+
+    /** Returns a copy that warns first if its held-out predictions are no better than guesses. */
+    TrainedModel checked() {
+        return evaluation.onTrainingData()
+                ? this
+                : warned(GuessingCheck.warning(evaluation.scores()).stream().toList());
     }
 
     /** Returns the warnings that depend only on the data. */

@@ -18,6 +18,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.tuning.GuessingCheck;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.parasift.train.tribuo.internal.TribuoFit;
 
@@ -64,6 +65,7 @@ public final class TribuoRun {
                     Optional.empty(), new TribuoFit(config, corpus, train, recipe).predict(labels, split.test(fold)));
         });
         Evaluation evaluation = Evaluation.of(labels, corpus, predictions);
+        GuessingCheck.warning(evaluation.scores()).ifPresent(warnings::add);
         progress.step("training on all rows", split.folds(), split.folds() + 1);
         TribuoFit model = new TribuoFit(config, corpus, corpus.counted(), recipe);
         if (model.isPruned()) {

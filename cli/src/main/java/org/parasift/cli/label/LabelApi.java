@@ -30,6 +30,7 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.StoryLoss;
 
 /**
@@ -322,6 +323,9 @@ public final class LabelApi implements AutoCloseable {
                     .put("known", interval.isKnown())
                     .put("low", interval.low())
                     .put("high", interval.high())
+                    .put("gainKnown", comparison.f1().interval().isKnown())
+                    .put("gainLow", comparison.f1().interval().low())
+                    .put("gainHigh", comparison.f1().interval().high())
                     .put("articles", comparison.articles())
                     .put("sentence", comparison.sentence("the original model", "the adapted model"));
         }
@@ -359,6 +363,10 @@ public final class LabelApi implements AutoCloseable {
                 .put("unknown", !clear)
                 .put("topic", manifest.getOrDefault(FineTuner.TOPIC, ""))
                 .put("leftOut", Integer.parseInt(manifest.getOrDefault(FineTuner.LEFT_OUT, "0")));
+        ArrayNode missed = answer.putArray("missed");
+        new LabelAgreement(lesson.classifier().model(), lesson.labels())
+                .unfollowed()
+                .forEach(group -> missed.add(group.problem() + ". " + group.advice()));
         if (!worse || anyway) {
             output.write(lesson.classifier().model());
             answer.put("model", model.toString()).put("command", command());

@@ -19,6 +19,7 @@ import org.parasift.train.adapt.LabellingOrder;
 import org.parasift.train.adapt.LatestEffect;
 import org.parasift.train.adapt.SiteAdapter;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 
@@ -33,6 +34,7 @@ final class SiteTraining implements AutoCloseable {
      * Holds the result of one adaptation.
      *
      * @param labelled the number of labelled articles
+     * @param labels their rows
      * @param classifier the adapted model, or the original one if there are no labels yet
      * @param heldOut the comparison of both on held-out articles
      * @param after the adapted model's scores on those articles
@@ -41,6 +43,7 @@ final class SiteTraining implements AutoCloseable {
      */
     record Lesson(
             int labelled,
+            List<Example> labels,
             ParagraphClassifier classifier,
             Optional<AdaptationEffect> heldOut,
             Optional<Scores> after,
@@ -66,8 +69,8 @@ final class SiteTraining implements AutoCloseable {
         List<Integer> order = LabellingOrder.of(before, this.articles, labelled);
         int paragraphs =
                 articles.stream().mapToInt(one -> one.paragraphs().size()).sum();
-        this.original =
-                new Lesson(0, before, Optional.empty(), Optional.empty(), order, new LatestEffect(0, 0, paragraphs));
+        this.original = new Lesson(
+                0, List.of(), before, Optional.empty(), Optional.empty(), order, new LatestEffect(0, 0, paragraphs));
         this.lesson = original;
     }
 
@@ -134,6 +137,7 @@ final class SiteTraining implements AutoCloseable {
                 .collect(Collectors.toSet());
         return new Lesson(
                 labelled.articles().size(),
+                labelled.counted(),
                 after,
                 heldOut,
                 heldOut.map(of -> Scores.of(before.model().labels(), of.after(), SEED)),

@@ -48,7 +48,7 @@ public final class MultiLabelText {
     }
 
     private static String candidates(MultiLabelRun.Result result) {
-        StringBuilder text = new StringBuilder("tried     micro F1  macro F1\n");
+        StringBuilder text = new StringBuilder(TrainingText.TRIED + "tried     micro F1  macro F1\n");
         for (MultiLabelRun.Tried one : result.tried()) {
             text.append(String.format(
                     Locale.ROOT,
@@ -70,7 +70,7 @@ public final class MultiLabelText {
 
     /** Formats the averages, and the scores of the most frequent labels. */
     public static String scores(MultiLabelScores scores, int maxLabels) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder("How well the labels are predicted overall (1 is perfect)\n");
         ScoreTable.table(
                 text,
                 List.of(
@@ -83,7 +83,7 @@ public final class MultiLabelText {
                 .sorted(Comparator.comparingLong(label -> -label.getValue().actual()))
                 .limit(maxLabels)
                 .forEach(label -> rows.add(row(label.getKey(), label.getValue())));
-        ScoreTable.table(text.append('\n'), rows);
+        ScoreTable.table(text.append("\nHow well each label is predicted\n"), rows);
         int omitted = scores.perLabel().size() - maxLabels;
         return text + (omitted > 0 ? "and " + Figures.count(omitted, "rarer label") + "\n" : "");
     }

@@ -12,6 +12,9 @@ public final class ProgressBar implements AutoCloseable {
     private static final long SECOND = 1_000_000_000L;
     private static final int CELLS = 20;
 
+    /** Aligns a step with those that have a percentage. */
+    private static final String NO_PERCENTAGE = "start  ";
+
     private final Console console;
     private final boolean bar;
     private final LongSupplier clock;
@@ -52,9 +55,13 @@ public final class ProgressBar implements AutoCloseable {
         }
     }
 
-    /** Shows the start of a step immediately, with the remaining time on a terminal. */
+    /** Shows the start of a step immediately, with the remaining time on a terminal. Steps below 1% have no figure. */
     public void step(double share, String what) {
-        draw(share, bar ? what + left(share) : what);
+        if (share < 0.01) {
+            draw(-1, NO_PERCENTAGE + what);
+        } else {
+            draw(share, bar ? what + left(share) : what);
+        }
     }
 
     private String left(double share) {

@@ -15,7 +15,7 @@ public final class ScoreTable {
 
     /** Formats the metrics, confusion matrix, recall by kind, decisions and baselines. */
     public static String of(Evaluation evaluation) {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder("How well each label is predicted (1 is perfect)\n");
         Scores scores = evaluation.scores();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("label", "precision", "recall", "F1", "rows"));
@@ -36,6 +36,7 @@ public final class ScoreTable {
                         + ", calibration error " + Figures.score(scores.ece()) + "\n\n");
         confusion(text, scores);
         if (!scores.perKind().isEmpty()) {
+            text.append("How often each kind of row gets the right label\n");
             rows.clear();
             rows.add(List.of("kind", "recall", "rows"));
             scores.perKind()
@@ -58,6 +59,7 @@ public final class ScoreTable {
     }
 
     private static void confusion(StringBuilder text, Scores scores) {
+        text.append("Which labels the rows have, and which the model gives them\n");
         List<List<String>> rows = new ArrayList<>();
         List<String> head = new ArrayList<>(List.of("actual \\ predicted"));
         head.addAll(scores.labels());
@@ -72,6 +74,7 @@ public final class ScoreTable {
     }
 
     private static void decisions(StringBuilder text, Evaluation.Decided decided) {
+        text.append("What cleaning does with the rows (REVIEW is kept)\n");
         Decisions counts = decided.counts();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("decision", "rows", "spam", "other"));
@@ -91,6 +94,7 @@ public final class ScoreTable {
     }
 
     private static void baselines(StringBuilder text, Evaluation evaluation) {
+        text.append("How the model compares with simple rules\n");
         List<List<String>> rows = new ArrayList<>();
         List<String> labels = evaluation.scores().labels();
         List<String> head = new ArrayList<>(List.of("classifier", "accuracy", "macro F1"));

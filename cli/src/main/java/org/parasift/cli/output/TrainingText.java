@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,11 +16,16 @@ import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** Formats the summary of a training run. */
 public final class TrainingText {
+    /** The heading of the table of compared settings. */
+    static final String TRIED = "How each of the tried settings scores on held-out rows\n";
+
     private TrainingText() {}
 
     /** Describes a run from scratch: data, folds, compared settings, scores and files. */
@@ -43,7 +49,24 @@ public final class TrainingText {
                 + choice.map(TrainingText::table).orElse("")
                 + ScoreTable.of(result.evaluation()) + "\n"
                 + unseenSites.map(TrainingText::unseenSites).orElse("")
-                + written(result, toFile);
+                + written(result, toFile)
+                + gain(result.evaluation());
+    }
+
+    /** Compares a model from scratch with the best baseline, by macro F1, because accuracy hides errors on a rare label. */
+    private static String gain(Evaluation evaluation) {
+        if (GuessingCheck.warning(evaluation.scores()).isPresent()) {
+            return "gain      none: the model does no better than guessing; see the warning above\n";
+        }
+        double own = shown(evaluation.scores().macroF1());
+        return evaluation.baselines().entrySet().stream()
+                .max(Comparator.comparingDouble(rule -> rule.getValue().macroF1()))
+                .map(rule -> {
+                    double lead = own - shown(rule.getValue().macroF1());
+                    return "gain      " + (lead > 0 ? "" : "none: ") + "macro F1 " + Figures.signed(lead)
+                            + " on held-out rows, compared with the best simple rule (" + rule.getKey() + ")\n";
+                })
+                .orElse("");
     }
 
     /** Describes a run that compared a fine-tuned model with one from scratch. */
@@ -56,20 +79,21 @@ public final class TrainingText {
         TrainRun.Result result = run.training();
         return data(result, from)
                 + (result.evaluation().onTrainingData() ? "" : ScoreTable.of(result.evaluation()) + "\n")
-                + conclusion(run, toFile);
+                + conclusion(run, "", toFile);
     }
 
     /** Describes such a run without its score tables, so that it fits on one screen. */
     public static String brief(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
-        return data(run.training(), from) + conclusion(run, toFile)
-                + "more      add --report FILE.html, or redirect the output, for all scores\n";
+        String more = "more      add --report FILE.html, or redirect the output, for all scores\n";
+        return data(run.training(), from) + conclusion(run, more, toFile);
     }
 
-    private static String conclusion(FineTuneRun.Result run, boolean toFile) throws IOException {
+    private static String conclusion(FineTuneRun.Result run, String more, boolean toFile) throws IOException {
         return table(run.selection())
-                + gain(run.selection())
                 + fineTuning(run.training().model())
-                + written(run.training(), toFile);
+                + more
+                + written(run.training(), toFile)
+                + gain(run.selection());
     }
 
     /** Compares the chosen model with the last candidate, which is the base model with the same topic setting. */
@@ -86,10 +110,11 @@ public final class TrainingText {
         double f1 = shown(chosen.get().f1()) - shown(base.heldOut().get().f1());
         double kept = shown(chosen.get().kept()) - shown(base.heldOut().get().kept());
         if (f1 == 0 && kept == 0) {
-            return "gain      none: " + base.name() + " scores the same on these articles\n";
+            return "gain      none: " + base.name() + " scores the same on held-out articles\n";
         }
-        return "gain      spam F1 " + Figures.signed(f1) + ", on-topic recall " + Figures.signed(kept)
-                + " compared with " + base.name() + "\n";
+        return "gain      " + (f1 > 0 || kept > 0 ? "" : "none: ") + "spam F1 " + Figures.signed(f1)
+                + ", on-topic recall " + Figures.signed(kept) + " on held-out articles, compared with " + base.name()
+                + "\n";
     }
 
     private static double shown(double score) {
@@ -151,7 +176,8 @@ public final class TrainingText {
                     cell(one.unseenSites(), Decisions::f1),
                     cell(one.unseenSites(), Decisions::kept)));
         }
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(
+                "How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
         ScoreTable.table(
                 text, rows.stream().map(row -> sites ? row : row.subList(0, 3)).toList());
         return text + "\nchosen    " + chosen + ": " + selection.reason() + "\n";
@@ -215,7 +241,7 @@ public final class TrainingText {
 
     /** Lists the compared settings and marks the chosen ones. */
     private static String table(Choice choice) {
-        StringBuilder text = new StringBuilder("tried     accuracy  macro F1  (before calibration)\n");
+        StringBuilder text = new StringBuilder(TRIED + "tried     accuracy  macro F1  (before calibration)\n");
         for (Choice.Tried one : choice.tried()) {
             text.append(String.format(
                     Locale.ROOT,

@@ -309,15 +309,16 @@ function state(now) {
     by('sentence').textContent = 'Cross-validated on ' + count(figure.articles, 'article')
       + ', spam F1 is ' + digits(figure.after) + range + ' and ' + percent(figure.keptAfter) + ' of the story paragraphs are kept'
       + '. The original model scores ' + digits(figure.before) + ' and keeps ' + percent(figure.keptBefore) + '.'
+      + (hasGain(figure) ? '' : ' Your labels have not improved it on held-out articles yet.')
       + (now.accepted ? ' This is not an independent test: ' + now.accepted.toLocaleString('en') + ' of ' + count(now.labels, 'label')
         + ' are suggestions that you accepted. To measure accuracy, label other articles with --blind.' : '');
-    if (!curve.length || curve[curve.length - 1].articles !== now.learned) {
-      curve.push({ ...figure, known: figure.known && !now.accepted, articles: now.learned });
-      plot();
-    }
+    curve = curve.filter(point => point.articles < now.learned);
+    curve.push({ ...figure, known: figure.gainKnown && !now.accepted, articles: now.learned });
   } else {
+    curve = [];
     by('sentence').textContent = 'Scores appear after you label four distinct articles that the model was not trained on.';
   }
+  plot();
   by('settled').hidden = !now.settled;
   by('settled').textContent = 'You can stop: the last ' + count(now.lately, 'article') + ' changed the prediction for '
     + now.changedLately + ' of ' + count(now.paragraphs, 'paragraph') + '. More labels are unlikely to help.';
@@ -361,25 +362,39 @@ function mark(name, attributes, text) {
   return element;
 }
 
+// Compares the figures as they are shown, so that the page never claims a gain that nobody can see.
+function hasGain(figure) {
+  return (figure.after > figure.before && digits(figure.after) !== digits(figure.before))
+    || (figure.keptAfter > figure.keptBefore && percent(figure.keptAfter) !== percent(figure.keptBefore));
+}
+
+// Plots differences from the original model. The scores themselves also rise when the new articles are easier.
 function plot() {
   const svg = by('curve');
   svg.toggleAttribute('hidden', curve.length < 2);
-  const low = Math.floor(10 * Math.min(...curve.map(point => Math.min(point.keptAfter, point.known ? point.low : point.after)))) / 10;
+  if (curve.length < 2) return;
+  const gain = point => point.after - point.before;
+  const kept = point => point.keptAfter - point.keptBefore;
+  const signed = change => (change > 0 ? '+' : '') + digits(change);
+  const values = curve.flatMap(point => [gain(point), kept(point), ...(point.known ? [point.gainLow, point.gainHigh] : [])]);
+  const limit = Math.max(1, Math.ceil(10 * Math.max(...values.map(Math.abs)))) / 10;
   const most = Math.max(...curve.map(point => point.articles));
   const x = point => 30 + 280 * point.articles / most;
-  const y = score => 100 - 90 * (score - low) / Math.max(.1, 1 - low);
+  const y = change => 60 - 40 * change / limit;
   svg.replaceChildren(
-    ...[low, 1].flatMap(score => [
-      mark('line', { class: 'grid', x1: 30, x2: 310, y1: y(score), y2: y(score) }),
-      mark('text', { x: 4, y: y(score) + 3 }, score.toFixed(1))]),
+    mark('text', { x: 30, y: 10 }, 'Gain over the original model'),
+    ...[-limit, 0, limit].flatMap(change => [
+      mark('line', { class: 'grid', x1: 30, x2: 310, y1: y(change), y2: y(change) }),
+      mark('text', { x: 26, y: y(change) + 3, 'text-anchor': 'end' }, (change > 0 ? '+' : '') + change)]),
     ...curve.filter(point => point.known).map(point =>
-      mark('line', { class: 'range', x1: x(point), x2: x(point), y1: y(point.low), y2: y(point.high) })),
-    mark('polyline', { class: 'line', points: curve.map(point => x(point) + ',' + y(point.after)).join(' ') }),
-    mark('polyline', { class: 'line kept', points: curve.map(point => x(point) + ',' + y(point.keptAfter)).join(' ') }),
+      mark('line', { class: 'range', x1: x(point), x2: x(point), y1: y(point.gainLow), y2: y(point.gainHigh) })),
+    mark('polyline', { class: 'line', points: curve.map(point => x(point) + ',' + y(gain(point))).join(' ') }),
+    mark('polyline', { class: 'line kept', points: curve.map(point => x(point) + ',' + y(kept(point))).join(' ') }),
     mark('text', { x: 30, y: 115 }, 'F1 (solid), story kept (dashed)'),
-    ...curve.map(point => mark('circle', { class: 'dot', r: 3, cx: x(point), cy: y(point.after) })),
+    ...curve.map(point => mark('circle', { class: 'dot', r: 3, cx: x(point), cy: y(gain(point)) })),
     mark('text', { x: 310, y: 115, 'text-anchor': 'end' }, count(most, 'labelled article')));
-  svg.setAttribute('aria-label', 'F1 and story kept by labelled articles: ' + curve.map(point => point.articles + ': ' + digits(point.after) + ' and ' + percent(point.keptAfter)).join(', '));
+  svg.setAttribute('aria-label', 'Gain in F1 and in story kept by labelled articles: '
+    + curve.map(point => point.articles + ': ' + signed(gain(point)) + ' and ' + signed(kept(point))).join(', '));
 }
 
 function toggle() {
@@ -413,6 +428,7 @@ async function tryIt(anyway = false) {
     }
     if (tried.topic.startsWith('filter') && !tried.topic.startsWith('filter kept')) parts.push(make('p', '', 'Topic ' + tried.topic + '.'));
     if (tried.leftOut) parts.push(make('p', '', 'Training left out ' + count(tried.leftOut, 'dropped paragraph') + ' whose wording is that of story text.'));
+    tried.missed.forEach(group => parts.push(make('p', '', 'The model does not follow ' + group)));
     if (!tried.model) {
       const save = make('button', '', 'Save anyway');
       save.type = 'button';

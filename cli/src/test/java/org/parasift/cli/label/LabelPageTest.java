@@ -181,6 +181,23 @@ class LabelPageTest {
         }
     }
 
+    @Test
+    void theCurveRisesOnlyWithTheGainOverTheOriginalModel() throws IOException, InterruptedException {
+        try (Served served =
+                        Served.start(folder.resolve("labels.csv"), articles(), false, ParagraphClassifier.builtIn());
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
+            browser.await("document.querySelector('.paragraph') !== null");
+            // Both models score better on the fifth article, and only the sixth teaches something.
+            String plotted = browser.value("""
+                    curve = [[4, .6, .6], [5, .9, .9], [6, .8, .9]].map(([articles, before, after]) =>
+                      ({ articles, before, after, keptBefore: 1, keptAfter: 1 }));
+                    plot();
+                    [...document.querySelectorAll('#curve .dot')].map(dot => Math.sign(60 - dot.cy.baseVal.value))
+                      + ' ' + curve.map(hasGain)""");
+            assertThat(plotted).isEqualTo("0,0,1 false,false,true");
+        }
+    }
+
     /** Most articles label a sentence as spam and a few as story, and the threshold is fixed. */
     @Test
     void aModelThatLosesStoryIsSavedOnlyOnRequest() throws IOException, InterruptedException {

@@ -235,8 +235,10 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         }
         String shown = String.join(", ", named.subList(0, Math.min(20, named.size())));
         String columns = shown.length() > 300 ? shown.substring(0, 300) + "…" : shown;
+        String advice =
+                "; see " + field.option() + (field == Field.LABEL ? ", or add labels with 'parasift label'" : "");
         return new MalformedDataException(
-                0, "no column " + quote(name(field)), "it among the columns " + columns + "; see " + field.option());
+                0, "no column " + quote(name(field)), "it among the columns " + columns + advice);
     }
 
     /**

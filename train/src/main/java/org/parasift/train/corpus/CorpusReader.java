@@ -26,6 +26,7 @@ import org.parasift.train.io.Decompression;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
+import org.parasift.train.io.Suggestion;
 import org.parasift.train.io.TextDecoder;
 
 /**
@@ -36,6 +37,8 @@ import org.parasift.train.io.TextDecoder;
  * {@code labels.csv} with one row per paragraph. All methods throw {@link InputException} for invalid data.
  */
 public final class CorpusReader {
+    private static final String TO_LABEL = "to label them, run 'parasift label FOLDER -o labelled.csv'";
+
     private final CorpusOptions options;
     private final LabelledRows.Kind kind;
     private final SortedMap<String, String> hashes = new TreeMap<>();
@@ -167,6 +170,11 @@ public final class CorpusReader {
         Map<String, Article> articles = articles(folder);
         Path file = folder.resolve("labels.csv");
         String labels = file.toString();
+        if (Files.notExists(file)) {
+            String likely = Suggestion.question(Suggestion.of(file)).strip();
+            String advice = likely.isEmpty() ? TO_LABEL : likely;
+            throw new InputException(labels, 0, "no such file", "the labels of the articles; " + advice);
+        }
         LabelledRows table = rows(labels, Utf8.open(file), LabelledRows.Kind.LABELS_ONLY);
         if (!table.inArticles) {
             throw new InputException(labels, 1, "no columns 'article' and 'paragraph'", "both, to find the paragraphs");
@@ -204,7 +212,7 @@ public final class CorpusReader {
                     folder.toString(),
                     0,
                     "a folder without articles",
-                    "*.txt and labels.csv, or one subfolder per label");
+                    "*.txt and labels.csv, or one subfolder per label; " + TO_LABEL);
         }
         return articles;
     }

@@ -180,19 +180,25 @@ class CorpusReaderTest {
     }
 
     static Stream<Arguments> badFolders() {
+        String toLabel = "; to label them, run 'parasift label FOLDER -o labelled.csv')";
         String header = "article,paragraph,label,kind,text\n";
         return Stream.of(
                 Arguments.of(
                         "no articles",
                         "",
                         header,
-                        ": a folder without articles (expected *.txt and labels.csv, or one subfolder per label)"),
+                        ": a folder without articles (expected *.txt and labels.csv, or one subfolder per label"
+                                + toLabel),
                 Arguments.of(
                         "blank article",
                         "\n\n",
                         header,
                         "/a.txt: no paragraph (expected at least one line that is not blank)"),
-                Arguments.of("no labels", "one\n", "", "/labels.csv: no such file (expected a file that exists)"),
+                Arguments.of(
+                        "no labels",
+                        "one\n",
+                        "",
+                        "/labels.csv: no such file (expected the labels of the articles" + toLabel),
                 Arguments.of(
                         "text that does not match",
                         "one\ntwo\n",

@@ -92,7 +92,7 @@ public final class EvaluateCommand extends BaseCommand {
         Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
         Evaluation evaluation = result.evaluation();
         Optional<RemovedCharacters> removed = evaluation.decided().map(any -> removedCharacters(classifier, result));
-        String text = text(corpus, evaluation)
+        String text = text(classifier.model(), corpus, evaluation)
                 + removed.map(counts -> "\n" + counts.text()).orElse("");
         if (report.instead()) {
             console.say(text.stripTrailing());
@@ -153,20 +153,24 @@ public final class EvaluateCommand extends BaseCommand {
                 ReportOption.command(spec));
     }
 
-    private static String text(Corpus corpus, Evaluation evaluation) {
+    private static String text(Model model, Corpus corpus, Evaluation evaluation) {
         int unsure = corpus.examples().size() - corpus.counted().size();
         return corpus.name() + ": "
                 + (corpus.plain() ? "" : Figures.count(evaluation.articles(), "article") + ", ")
                 + Figures.count(evaluation.scored(), corpus.plain() ? "text" : "paragraph")
                 + " scored"
                 + (unsure > 0 ? ", " + unsure + " unsure or unlabelled rows excluded" : "")
-                + leaks(evaluation)
+                + leaks(model, corpus, evaluation)
                 + "\n\n" + ScoreTable.of(evaluation);
     }
 
-    private static String leaks(Evaluation evaluation) {
+    private static String leaks(Model model, Corpus corpus, Evaluation evaluation) {
         if (evaluation.leaked().isEmpty()) {
-            return "";
+            // Standalone texts have no sketches, so only their file is recognized.
+            return TrainedOn.files(model, corpus).isEmpty()
+                    ? ""
+                    : "\nwarning: the model was trained on these texts; the scores are optimistically biased."
+                            + " Evaluate it on other texts.";
         }
         return evaluation.onTrainingData()
                 ? "\nwarning: the model was trained on all of these articles; the scores are optimistically biased"

@@ -68,7 +68,7 @@ record RemovedCharacters(SortedMap<String, Counts> byLabel) {
                 Long.toString(counts.removed),
                 String.format(Locale.ROOT, "%.4f", counts.fraction()),
                 Long.toString(counts.segments))));
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder("How much of each label's text cleaning removes\n");
         ScoreTable.table(text, rows);
         return text.toString();
     }

@@ -15,6 +15,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
+import org.parasift.cli.internal.LabelAgreementText;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.TrainingText;
@@ -25,6 +26,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.RawArticle;
 import picocli.CommandLine.Command;
@@ -111,6 +113,12 @@ public final class AdaptCommand extends BaseCommand {
                 () -> text.append("warning   the model was not evaluated: that requires at least ")
                         .append(Adaptation.LEAST_HELD_OUT)
                         .append(" distinct labelled articles that did not train the original model\n"));
+        if (!labelled.counted().isEmpty()) {
+            text.append(LabelAgreementText.of(
+                    new LabelAgreement(adapted.model(), labelled.counted()),
+                    new LabelAgreement(old, labelled.counted()),
+                    "before"));
+        }
         Optional<String> objection = effect.flatMap(AdaptCommand::objection);
         boolean toOut = OptionValues.isDash(to);
         if (objection.isPresent() && !anyway) {
@@ -119,6 +127,7 @@ public final class AdaptCommand extends BaseCommand {
         } else {
             ModelOption.write(console, adapted.model(), to);
             text.append("wrote     ").append(toOut ? "standard output" : to).append('\n');
+            text.append(toOut ? "" : TrainingText.nextCommand("clean", to));
         }
         console.describe(text, toOut);
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Model;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.internal.LabelAgreementText;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.VectorTable;
@@ -16,6 +17,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.Fitter;
+import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.report.LearningCurve;
 
 /** Implements the modes of {@code train} that select among several candidates by cross-validation. */
@@ -33,9 +35,21 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
         LearningCurve.Learner learner = run.selection().fineTuned()
                 ? new FineTuner(model, settings.seed())::fit
                 : learner(run.training(), settings);
-        String summary = TrainingText.details(run, settings.data(), toFile);
-        String brief = TrainingText.brief(run, settings.data(), toFile);
+        String ending = ownLabels(run.training().model(), model, name);
+        String summary = TrainingText.details(run, settings.data(), toFile) + ending;
+        String brief = TrainingText.brief(run, settings.data(), toFile) + ending;
         return new FinishedRun(run.training(), summary, Optional.of(brief), learner, Optional.of(run.selection()));
+    }
+
+    /** Says which labels the saved model follows, and how to improve it further. */
+    private String ownLabels(Model saved, Model start, String startName) {
+        LabelAgreement before = new LabelAgreement(start, corpus.counted());
+        LabelAgreement after = new LabelAgreement(saved, corpus.counted());
+        if (before.isComplete() && after.isComplete()) {
+            return "next      " + startName + " already follows every label; correct its errors with parasift label\n";
+        }
+        return LabelAgreementText.of(after, before, startName)
+                + "next      to gain more on new articles, label more of them with parasift label\n";
     }
 
     /** Trains a linear model from scratch. */

@@ -21,6 +21,7 @@ final class MultiLabelTraining {
     static final List<String> CONFLICTS = List.of(
             "--model",
             "--any-topic",
+            "--keep-unrelated",
             "--topic-threshold",
             "--drop-threshold",
             "--held-out",

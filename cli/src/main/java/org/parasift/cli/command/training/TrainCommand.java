@@ -63,7 +63,7 @@ public final class TrainCommand extends BaseCommand {
 
     /** Options that apply only to fine-tuning. */
     private static final List<String> BASE_OPTIONS =
-            List.of("--model", "--any-topic", "--topic-threshold", "--drop-threshold");
+            List.of("--model", "--any-topic", "--keep-unrelated", "--topic-threshold", "--drop-threshold");
 
     @Parameters(arity = "0..1", paramLabel = "DATA", description = DataOptions.DATA + " Default: the seeds.")
     private @Nullable Path data;

@@ -30,7 +30,7 @@ class TrainHeadlineTest {
         assertThat(shown)
                 .containsPattern("\nfine-tuned +1.000 +1.000\nfrom scratch +" + SCORE + " +" + SCORE + "\nbuilt-in ")
                 .contains("chosen    fine-tuned: its spam F1 is higher than from scratch\n")
-                .contains("gain      none: built-in scores the same on these articles\n")
+                .contains("gain      none: built-in scores the same on held-out articles\n")
                 .endsWith("use it    parasift clean FILE -m " + model + "\n");
         assertThat(train(MESSAGES, "", Run.SEEDS, "-o", model).out())
                 .contains("actual \\ predicted")

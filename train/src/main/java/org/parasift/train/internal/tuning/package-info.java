@@ -1,6 +1,7 @@
 /**
- * Compares a fine-tuned model fairly with its starting model. Internal: may change in any release. {@code TopicSetting} gives
- * both the same topic filter, and {@code StoryLoss} counts the story text that each drops.
+ * Checks a trained model. Internal: may change in any release. {@code TopicSetting} gives it and its starting model the same
+ * topic filter, and {@code StoryLoss} counts the story text that each drops. {@code LabelAgreement} finds the labels that it
+ * does not follow, and {@code GuessingCheck} whether it has learned anything.
  */
 @NullMarked
 package org.parasift.train.internal.tuning;

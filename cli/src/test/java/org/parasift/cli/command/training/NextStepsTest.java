@@ -1,0 +1,96 @@
+package org.parasift.cli.command.training;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.cli.Run;
+
+/** A training run says what it gained, and a usual mistake gets a next step. */
+class NextStepsTest {
+    private static final Path SECTIONS = Run.PROJECT.resolve("docs/examples/sections.csv");
+
+    @TempDir
+    Path folder;
+
+    private Run run(Object... arguments) {
+        return Run.in(folder, "", arguments);
+    }
+
+    private Run train(Object... arguments) {
+        List<Object> all = new ArrayList<>(List.of("train", "-o", folder.resolve("m.psm")));
+        all.addAll(List.of(arguments));
+        return run(all.toArray());
+    }
+
+    @Test
+    void everyTableHasAHeadingAndTheLastLinesGiveTheResult() {
+        Run run = train(Run.PROJECT.resolve("seeds")).succeeded();
+        assertThat(run.err()).contains("fine-tuning").doesNotContain(" 0 %", "by site");
+        List<String> blocks = List.of(run.out().split("\n\n"));
+        assertThat(blocks.subList(1, blocks.size() - 1)).hasSize(6).allSatisfy(table -> assertThat(table)
+                .matches("(?s)(How|Which|What) .*"));
+        assertThat(run.out()).containsPattern("\ngain {6}.*\n(.*\n)*next {6}.*parasift label\nuse it {4}.*\n$");
+    }
+
+    @Test
+    void labelsThatNoModelCanFollowAreCountedWithAnExample() throws IOException {
+        Path labels = Files.writeString(folder.resolve("labels.csv"), StoryLossTest.conflictingLabels());
+        assertThat(train(labels, "--any-topic").succeeded().out())
+                .containsPattern(
+                        "missed {4}\\d+ labels? with the opposite label on the same text.* 'a\\d+', paragraph 1, '")
+                .containsPattern("\nlabels {4}followed: \\d+ of 20 for spam, \\d+ of 28 for story \\(built-in: ")
+                .contains("Give both paragraphs the same label");
+    }
+
+    @Test
+    void aUsefulModelHasAGainButIsNotScoredSilentlyOnItsOwnTable() {
+        assertThat(train(SECTIONS).succeeded().out())
+                .contains("\ngain      macro F1 +")
+                .doesNotContain("GUESSING");
+        assertThat(run("evaluate", SECTIONS, "-m", folder.resolve("m.psm"))
+                        .succeeded()
+                        .out())
+                .contains("warning: the model was trained on these texts");
+    }
+
+    @Test
+    void swappedColumnsAreNamedAsTheCause() {
+        assertThat(train(SECTIONS, "--text-column", "label", "--label-column", "text")
+                        .succeeded()
+                        .out())
+                .contains("NO BETTER THAN GUESSING", "columns may be swapped", "\ngain      none");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"article.txt", "page.html"})
+    void anUnlabelledFolderPointsToTheLabellingPage(String name) throws IOException {
+        Path crawl = Files.createDirectory(folder.resolve("crawl"));
+        Files.writeString(crawl.resolve(name), "Talks resume\n");
+        assertThat(train(crawl).err()).contains("parasift label");
+    }
+
+    @Test
+    void anUnlabelledTablePointsToTheLabellingPage() {
+        assertThat(train(Run.PROJECT.resolve("docs/examples/unlabelled.csv")).err())
+                .contains("parasift label");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void aTextInPlaceOfAFilePointsToStandardInput(int sentences) {
+        assertThat(run("classify", "The ministers met in Geneva. ".repeat(sentences))
+                        .err())
+                .contains("standard input");
+        assertThat(run("classify", "my article.txt").err())
+                .contains("no such file")
+                .doesNotContain("standard input");
+    }
+}
