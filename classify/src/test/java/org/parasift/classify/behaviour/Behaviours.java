@@ -18,7 +18,11 @@ public final class Behaviours {
 
     /** Measures every behaviour. Does not require JUnit. */
     public static List<Result> measure(ArticleCleaner cleaner) {
-        return Stream.of(onAnyTopic(cleaner), onPassages(cleaner), UnrelatedBehaviours.measure(cleaner))
+        return Stream.of(
+                        onAnyTopic(cleaner),
+                        onPassages(cleaner),
+                        onFragments(cleaner),
+                        UnrelatedBehaviours.measure(cleaner))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -96,5 +100,35 @@ public final class Behaviours {
                 check.cleans("lone prompts go", Goal.REMOVE_BOILERPLATE, 0.9, examples("common", "prompts")),
                 anyTopic.reportsErrorPages("short error pages are reported", 0.62, passages("error pages")),
                 anyTopic.reportsErrorPages("lone HTTP errors are reported", 0.87, examples("common", "error pages")));
+    }
+
+    /** Each rate is what the built-in model earns, less one text. */
+    private static List<Result> onFragments(ArticleCleaner cleaner) {
+        Checks check = new Checks(cleaner.anyTopic());
+        return List.of(
+                check.cleans("captions with credits stay", Goal.KEEP_STORY, 0.96, FragmentSamples.captions(" ")),
+                check.cleans(
+                        "captions with attached credits stay", Goal.KEEP_STORY, 0.96, FragmentSamples.captions("")),
+                check.cleans(
+                        "first copy of a doubled caption stays",
+                        Goal.KEEP_STORY,
+                        0.9,
+                        FragmentSamples.doubledCaptions()),
+                check.cleans("galleries before the story stay", Goal.KEEP_STORY, 0.96, FragmentSamples.galleries()),
+                check.cleans("times above entries stay", Goal.KEEP_STORY, 0.16, FragmentSamples.entryTimes()),
+                check.cleans(
+                        "short sentence before a prompt stays",
+                        Goal.KEEP_STORY,
+                        0.56,
+                        FragmentSamples.sentencesBeforePrompts()),
+                check.cleans(
+                        "short sentence after a prompt stays",
+                        Goal.KEEP_STORY,
+                        0.56,
+                        FragmentSamples.sentencesAfterPrompts()),
+                check.cleans("section names of round-ups stay", Goal.KEEP_STORY, 0.9, FragmentSamples.sectionNames()),
+                check.cleans("lone credits go", Goal.REMOVE_BOILERPLATE, 0.96, FragmentSamples.credits()),
+                check.cleans("publication times go", Goal.REMOVE_BOILERPLATE, 0.93, FragmentSamples.publicationTimes()),
+                check.cleans("menus of section names go", Goal.REMOVE_BOILERPLATE, 0.46, FragmentSamples.menus()));
     }
 }
