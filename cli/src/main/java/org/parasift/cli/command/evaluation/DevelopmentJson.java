@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Locale;
 import org.parasift.train.eval.PairedComparison.Difference;
+import org.parasift.train.news.internal.development.ChangedDecisions;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
 import org.parasift.train.news.internal.development.DevelopmentComparison.Row;
 import org.parasift.train.news.internal.development.Metric;
@@ -47,6 +48,17 @@ final class DevelopmentJson {
                 .put("id", text.id())
                 .put("a", text.a())
                 .put("b", text.b()));
+        set.changedDecisions().ifPresent(changed -> add(json.putObject("changedDecisions"), changed));
+    }
+
+    private static void add(ObjectNode json, ChangedDecisions changed) {
+        json.put("unit", changed.unit().name().toLowerCase(Locale.ROOT));
+        add(json.putObject("story"), changed.story());
+        add(json.putObject("spam"), changed.spam());
+    }
+
+    private static void add(ObjectNode json, ChangedDecisions.Counts counts) {
+        json.put("newlyWrong", counts.newlyWrong()).put("newlyRight", counts.newlyRight());
     }
 
     private static void add(ObjectNode json, Metric metric, SetResult.Conclusion conclusion) {

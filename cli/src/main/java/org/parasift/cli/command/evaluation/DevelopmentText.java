@@ -5,6 +5,7 @@ import java.util.Locale;
 import org.parasift.cli.output.Figures;
 import org.parasift.train.eval.PairedComparison.Difference;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.news.internal.development.ChangedDecisions;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
 import org.parasift.train.news.internal.development.DevelopmentComparison.Row;
 import org.parasift.train.news.internal.development.Metric;
@@ -55,8 +56,21 @@ final class DevelopmentText {
                     interval(metric),
                     note(set.conclusion(metric))));
         }
+        set.changedDecisions().ifPresent(changed -> text.append(changed(changed)));
         set.damagedOnlyByB().stream().limit(MAX_DAMAGED_TEXTS).forEach(damaged -> text.append(damaged(damaged)));
         return text.toString();
+    }
+
+    private static String changed(ChangedDecisions changed) {
+        return switch (changed.unit()) {
+            case LINE -> changed("story lines", changed.story()) + changed("spam lines", changed.spam());
+            case ARTICLE ->
+                changed("geopolitics articles", changed.story()) + changed("off-topic articles", changed.spam());
+        };
+    }
+
+    private static String changed(String name, ChangedDecisions.Counts counts) {
+        return "  " + name + ": " + counts.newlyWrong() + " newly wrong, " + counts.newlyRight() + " newly right\n";
     }
 
     /** Keeps the end of a long ID, which names the scraper. */

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.MarkupModel;
@@ -190,6 +191,7 @@ class CompareDevelopmentTest {
         assertThat(values(metric(set, "notices removed"))).containsExactly(0.0, 0.5);
         assertThat(values(metric(set, "promo removed"))).containsExactly(0.0, 1.0);
         assertThat(values(metric(set, "furniture removed"))).containsExactly(0.0, 0.0);
+        assertThat(changes(set, "spam")).containsExactly(0, ARTICLES);
     }
 
     @Test
@@ -294,11 +296,50 @@ class CompareDevelopmentTest {
     }
 
     @Test
+    void countsChangedDecisionsThatCancelInTheMetrics() throws IOException {
+        // Only the weak model keeps the notice, and only this one keeps the prompt.
+        Path opposite = train("opposite", rows("training", "").replace(",2,spam,", ",2,on-topic,"));
+        String rows = rows("eval", "")
+                .replaceAll("(eval[01],2),spam,", "$1,on-topic,")
+                .replaceAll("(eval[23],3),spam,", "$1,on-topic,");
+        write(data, PAGES, HEADER + rows);
+
+        JsonNode set = set(json(weak, opposite), PAGES);
+
+        assertThat(metric(set, "on-topic recall").path("difference").asDouble()).isZero();
+        assertThat(changes(set, "story")).containsExactly(2, 2);
+        assertThat(changes(set, "spam")).containsExactly(8, 8);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            English articles         |  0 | 10
+            English sites, spliced   |  0 |  0
+            English sites, templates |  0 | 10
+            Unrelated, typed         | 10 |  0
+            """)
+    void countsTheChangedLinesOfEachForm(String name, int storyNewlyWrong, int spamNewlyRight) {
+        JsonNode set = named(name);
+
+        assertThat(set.path("changedDecisions").path("unit").asText()).isEqualTo("line");
+        assertThat(changes(set, "story")).containsExactly(storyNewlyWrong, 0);
+        assertThat(changes(set, "spam")).containsExactly(0, spamNewlyRight);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Statements", "English sites, one line", "English sites, simple rule", "HTML pages"})
+    void setsWithoutAModelsDecisionPerLabelHaveNoCounts(String name) {
+        assertThat(named(name).has("changedDecisions")).isFalse();
+    }
+
+    @Test
     void theTableFitsEightyColumns() {
         assertThat(table)
                 .contains("English articles (fresh-articles.csv): 10 articles, 10 sites\n")
                 .contains("  spam F1                0.6667  1.0000  +0.3333  +0.3333 to +0.3333  B better\n")
                 .contains("  damaged texts               1      10       +9           +7 to +10  B worse\n")
+                .contains("  story lines: 0 newly wrong, 0 newly right\n  spam lines: 0 newly wrong, 10 newly right\n")
+                .contains("  geopolitics articles: ", "  off-topic articles: ")
                 .contains("    B keeps 87%, A 94% of a1\n")
                 .containsPattern("English, MB/s +[\\d.]+ +[\\d.]+ +[\\d.]+ +[\\d.]+ to [\\d.]+\n");
         assertThat(table.substring(table.indexOf("\n\n")).lines()).allMatch(line -> line.length() <= 80);
@@ -336,6 +377,9 @@ class CompareDevelopmentTest {
         assertThat(values(metric(set, "off-topic dropped"))).containsExactly(0.0, 1.0);
         assertThat(values(metric(set, "geopolitics kept"))).containsExactly(1.0, 1.0);
         assertThat(values(metric(set, "average precision"))).containsExactly(0.5, 1.0);
+        assertThat(set.path("changedDecisions").path("unit").asText()).isEqualTo("article");
+        assertThat(changes(set, "story")).containsExactly(0, 0);
+        assertThat(changes(set, "spam")).containsExactly(0, ARTICLES);
     }
 
     @Test
@@ -534,6 +578,14 @@ class CompareDevelopmentTest {
 
     private static List<Double> values(JsonNode metric) {
         return List.of(metric.path("a").asDouble(), metric.path("b").asDouble());
+    }
+
+    /** Returns the numbers of newly wrong and newly right decisions. */
+    private static List<Integer> changes(JsonNode set, String label) {
+        JsonNode counts = set.required("changedDecisions").required(label);
+        return List.of(
+                counts.required("newlyWrong").asInt(),
+                counts.required("newlyRight").asInt());
     }
 
     private static void assertFails(Run run, int code, String... parts) {

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -70,7 +71,8 @@ record CleanedTexts(List<Text> texts, Damage damage) {
                 .toList();
         List<Metric> metrics =
                 Stream.concat(own.stream(), Stream.of(damaged, severe)).toList();
-        return new SetResult(title, file, texts.size(), unit, damaged.sites(), overlap, metrics, onlyB);
+        return new SetResult(
+                title, file, texts.size(), unit, damaged.sites(), overlap, metrics, onlyB, Optional.empty());
     }
 
     private boolean isHarmed(Retention text) {

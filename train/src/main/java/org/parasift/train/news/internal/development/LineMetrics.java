@@ -8,6 +8,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.news.NewsData;
+import org.parasift.train.news.internal.development.ChangedDecisions.Unit;
 import org.parasift.train.news.internal.development.Metric.Fraction;
 import org.parasift.train.news.internal.development.Metric.Kind;
 import org.parasift.train.news.internal.measures.CleanedLine;
@@ -17,15 +18,15 @@ import org.parasift.train.news.internal.measures.RemovalCounts;
 final class LineMetrics {
     private LineMetrics() {}
 
-    /** Returns the metrics of rows that have both labels. */
-    static List<Metric> of(UnseenRows rows, ModelPair models, long seed) {
+    /** Scores rows that have both labels. */
+    static SetResult score(String title, String file, UnseenRows rows, ModelPair models, long seed) {
         List<Observation<CleanedLine>> lines = cleanWithBoth(rows, models);
         PairedPredictions predictions = new PairedPredictions(
                 lines.stream().map(pair -> pair.a().prediction()).toList(),
                 lines.stream().map(pair -> pair.b().prediction()).toList(),
                 rows.sites());
         PairedComparison comparison = predictions.compare(seed);
-        return List.of(
+        List<Metric> metrics = List.of(
                 Metric.f1("spam F1", comparison),
                 Metrics.mean(
                         "spam F1 per site",
@@ -36,10 +37,12 @@ final class LineMetrics {
                 Metrics.fraction("story characters kept", Kind.STORY, storyChars(lines), seed),
                 Metrics.meanOfSites("spam recall per site", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
                 Metric.averagePrecision(comparison));
+        return rows.result(title, file, metrics).with(changedDecisions(lines));
     }
 
-    /** Returns the removal of spam, overall and for each of the {@code kinds} that occurs, and the story that is kept. */
-    static List<Metric> ofNotices(UnseenRows rows, List<String> kinds, ModelPair models, long seed) {
+    /** Scores the removal of spam, overall and for each of the {@code kinds} that occurs, and the story that is kept. */
+    static SetResult scoreNotices(
+            String title, String file, UnseenRows rows, List<String> kinds, ModelPair models, long seed) {
         List<Observation<CleanedLine>> lines = cleanWithBoth(rows, models);
         List<Metric> metrics = new ArrayList<>();
         metrics.add(Metrics.mean("notices removed", Kind.OTHER, hits(lines, NewsData::isSpam), seed));
@@ -51,7 +54,11 @@ final class LineMetrics {
         }
         metrics.add(Metrics.mean("on-topic recall", Kind.STORY, hits(lines, row -> !NewsData.isSpam(row)), seed));
         metrics.add(Metrics.fraction("story characters kept", Kind.STORY, storyChars(lines), seed));
-        return metrics;
+        return rows.result(title, file, metrics).with(changedDecisions(lines));
+    }
+
+    private static ChangedDecisions changedDecisions(List<Observation<CleanedLine>> lines) {
+        return ChangedDecisions.of(Unit.LINE, hits(lines, row -> !NewsData.isSpam(row)), hits(lines, NewsData::isSpam));
     }
 
     private static List<Observation<Double>> hits(List<Observation<CleanedLine>> lines, Predicate<Example> selected) {

@@ -32,7 +32,7 @@ record MovedNoticeSet(ParagraphSet source) implements DevelopmentSet {
     public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
         String title = source.title() + ", notices";
         return source.unseen(folder, models).flatMap(MovedNoticeSet::move).stream()
-                .map(rows -> rows.result(title, source.file(), LineMetrics.ofNotices(rows, KINDS, models, seed)))
+                .map(rows -> LineMetrics.scoreNotices(title, source.file(), rows, KINDS, models, seed))
                 .toList();
     }
 

@@ -35,7 +35,7 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
     @Override
     public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
         return unseen(folder, models, notices).stream()
-                .map(unseen -> unseen.result(title, file, LineMetrics.of(unseen, models, seed)))
+                .map(unseen -> LineMetrics.score(title, file, unseen, models, seed))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package org.parasift.train.news.internal.development;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The metrics of both models on one development set.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param unit what is resampled: "site", or "article" or "document" if the set has no sites
  * @param sites the number of those units; in tables of labelled rows, sites that share a near-duplicate count as one
  * @param damagedOnlyByB the texts that B damages and A does not, the worst first; empty unless the set counts damage
+ * @param changedDecisions empty unless the set scores a decision for each labelled line or article
  */
 public record SetResult(
         String title,
@@ -19,7 +21,8 @@ public record SetResult(
         int sites,
         TrainingOverlap overlap,
         List<Metric> metrics,
-        List<DamagedText> damagedOnlyByB) {
+        List<DamagedText> damagedOnlyByB,
+        Optional<ChangedDecisions> changedDecisions) {
     /** A text, with the fraction of its story that each model keeps. */
     public record DamagedText(String id, double a, double b) {}
 
@@ -39,7 +42,12 @@ public record SetResult(
 
     /** Creates a result whose units are sites. */
     SetResult(String title, String file, int articles, int sites, TrainingOverlap overlap, List<Metric> metrics) {
-        this(title, file, articles, "site", sites, overlap, metrics, List.of());
+        this(title, file, articles, "site", sites, overlap, metrics, List.of(), Optional.empty());
+    }
+
+    SetResult with(ChangedDecisions changed) {
+        return new SetResult(
+                title, file, articles, unit, sites, overlap, metrics, damagedOnlyByB, Optional.of(changed));
     }
 
     /** Returns what one of the metrics shows. */

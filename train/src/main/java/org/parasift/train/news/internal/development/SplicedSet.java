@@ -58,7 +58,7 @@ record SplicedSet(ParagraphSet source, String file) implements DevelopmentSet {
                     new Header(title, json.path("language").asText("")));
         });
         return source.unseen(folder, models).flatMap(rows -> splice(rows, stories(rows, headers))).stream()
-                .map(rows -> rows.result(source.title() + ", spliced", file, LineMetrics.of(rows, models, seed)))
+                .map(rows -> LineMetrics.score(source.title() + ", spliced", file, rows, models, seed))
                 .toList();
     }
 

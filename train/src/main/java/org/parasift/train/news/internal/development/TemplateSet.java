@@ -2,15 +2,19 @@ package org.parasift.train.news.internal.development;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.parasift.train.io.Notices;
+import org.parasift.train.news.internal.development.ChangedDecisions.Unit;
 import org.parasift.train.news.internal.development.Metric.Kind;
 import org.parasift.train.news.internal.measures.LabelledSite;
+import org.parasift.train.news.internal.measures.LabelledSite.Label;
 import org.parasift.train.news.internal.measures.RemovalCounts;
 import org.parasift.train.news.internal.measures.SiteRemovals;
 
@@ -39,10 +43,13 @@ record TemplateSet(ParagraphSet source, String file) implements DevelopmentSet {
         List<LabelledSite> sites = read(folder, Set.copyOf(overlap.excluded()));
         SiteRemovals a = new SiteRemovals(sites, models.a().classifier());
         SiteRemovals b = new SiteRemovals(sites, models.b().classifier());
-        List<Metric> templates = metrics(a.withTemplates(), b.withTemplates(), Kind.OTHER, Kind.STORY, seed);
+        Predicate<Label> removedByA = a.templateRule();
+        Predicate<Label> removedByB = b.templateRule();
+        List<Metric> templates = metrics(a.ofRule(removedByA), b.ofRule(removedByB), Kind.OTHER, Kind.STORY, seed);
         List<Metric> rule = metrics(a.withCountingRule(), b.withCountingRule(), Kind.BASELINE, Kind.BASELINE, seed);
         return List.of(
-                new SetResult(source.title() + ", templates", file, articles, sites.size(), overlap, templates),
+                new SetResult(source.title() + ", templates", file, articles, sites.size(), overlap, templates)
+                        .with(changedDecisions(sites, removedByA, removedByB)),
                 new SetResult(source.title() + ", simple rule", file, articles, sites.size(), overlap, rule));
     }
 
@@ -70,6 +77,23 @@ record TemplateSet(ParagraphSet source, String file) implements DevelopmentSet {
                 pooled(sites, RemovalCounts::f1).compare("spam F1", spam, seed),
                 Metrics.mean("spam F1 per site", spam, LineMetrics.f1OfSitesWithSpam(sites), seed),
                 pooled(sites, RemovalCounts::storyLinesKept).compare("on-topic recall", story, seed));
+    }
+
+    private static ChangedDecisions changedDecisions(
+            List<LabelledSite> sites, Predicate<Label> removedByA, Predicate<Label> removedByB) {
+        List<Observation<Double>> story = new ArrayList<>();
+        List<Observation<Double>> spam = new ArrayList<>();
+        for (int site = 0; site < sites.size(); site++) {
+            for (Label label : sites.get(site).labels()) {
+                List<Observation<Double>> hits = label.spam() ? spam : story;
+                hits.add(new Observation<>(site, hit(label, removedByA), hit(label, removedByB)));
+            }
+        }
+        return ChangedDecisions.of(Unit.LINE, story, spam);
+    }
+
+    private static double hit(Label label, Predicate<Label> removed) {
+        return removed.test(label) == label.spam() ? 1 : 0;
     }
 
     private static PairedStatistic<RemovalCounts> pooled(

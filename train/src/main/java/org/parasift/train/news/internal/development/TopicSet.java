@@ -14,6 +14,7 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.io.Notices;
 import org.parasift.train.news.NewsData;
+import org.parasift.train.news.internal.development.ChangedDecisions.Unit;
 import org.parasift.train.news.internal.development.Metric.Kind;
 import org.parasift.train.news.internal.measures.TopicDraw;
 import org.parasift.train.topic.TopicArticle;
@@ -34,17 +35,20 @@ record TopicSet(String title, String file) implements DevelopmentSet {
     public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
         Corpus all = read(folder.resolve(file));
         return UnseenRows.of(all, TrainingOverlap.ofWholeFile(all, models)).stream()
-                .map(rows -> rows.result(title, file, metrics(rows, models, seed)))
+                .map(rows -> score(rows, models, seed))
                 .toList();
     }
 
-    private static List<Metric> metrics(UnseenRows rows, ModelPair models, long seed) {
+    private SetResult score(UnseenRows rows, ModelPair models, long seed) {
         PairedPredictions predictions = new PairedPredictions(
                 decisions(models.a(), rows.corpus()), decisions(models.b(), rows.corpus()), rows.sites());
-        return List.of(
-                Metrics.mean("off-topic dropped", Kind.OTHER, predictions.hits(NewsData.SPAM), seed),
-                Metrics.mean("geopolitics kept", Kind.STORY, predictions.hits(NewsData.ON_TOPIC), seed),
+        List<Observation<Double>> dropped = predictions.hits(NewsData.SPAM);
+        List<Observation<Double>> kept = predictions.hits(NewsData.ON_TOPIC);
+        List<Metric> metrics = List.of(
+                Metrics.mean("off-topic dropped", Kind.OTHER, dropped, seed),
+                Metrics.mean("geopolitics kept", Kind.STORY, kept, seed),
                 Metric.averagePrecision(predictions.compare(seed)));
+        return rows.result(title, file, metrics).with(ChangedDecisions.of(Unit.ARTICLE, kept, dropped));
     }
 
     private static Corpus read(Path path) throws IOException {

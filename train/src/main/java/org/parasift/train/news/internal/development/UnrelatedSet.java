@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.parasift.classify.CleanedArticle;
@@ -16,6 +17,7 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.development.ChangedDecisions.Unit;
 import org.parasift.train.news.internal.development.Metric.Kind;
 
 /**
@@ -41,15 +43,19 @@ record UnrelatedSet(String file) implements DevelopmentSet {
         Map<String, List<Text>> sets = read(folder.resolve(file), hashes);
         TrainingOverlap overlap = TrainingOverlap.ofFile(hashes, models);
         List<SetResult> results = new ArrayList<>();
-        sets.forEach((name, texts) -> results.add(new SetResult(
-                "Unrelated, " + name,
-                file,
-                texts.size(),
-                "article",
-                texts.size(),
-                overlap,
-                metrics(texts, models, seed),
-                List.of())));
+        sets.forEach((name, texts) -> {
+            Map<String, List<Observation<Double>>> hits = hitsByGroup(texts, models);
+            results.add(new SetResult(
+                    "Unrelated, " + name,
+                    file,
+                    texts.size(),
+                    "article",
+                    texts.size(),
+                    overlap,
+                    metrics(hits, seed),
+                    List.of(),
+                    Optional.of(changedDecisions(hits))));
+        });
         return results;
     }
 
@@ -73,7 +79,7 @@ record UnrelatedSet(String file) implements DevelopmentSet {
         return sets;
     }
 
-    private static List<Metric> metrics(List<Text> texts, ModelPair models, long seed) {
+    private static Map<String, List<Observation<Double>>> hitsByGroup(List<Text> texts, ModelPair models) {
         Map<String, List<Observation<Double>>> byGroup = new TreeMap<>();
         for (int i = 0; i < texts.size(); i++) {
             Text text = texts.get(i);
@@ -85,6 +91,10 @@ record UnrelatedSet(String file) implements DevelopmentSet {
             }
         }
         byGroup.remove("");
+        return byGroup;
+    }
+
+    private static List<Metric> metrics(Map<String, List<Observation<Double>>> byGroup, long seed) {
         List<Metric> metrics = new ArrayList<>();
         byGroup.forEach((group, hits) -> metrics.add(
                 SPAM.contains(group)
@@ -95,6 +105,13 @@ record UnrelatedSet(String file) implements DevelopmentSet {
                                 hits,
                                 seed)));
         return metrics;
+    }
+
+    private static ChangedDecisions changedDecisions(Map<String, List<Observation<Double>>> byGroup) {
+        List<Observation<Double>> story = new ArrayList<>();
+        List<Observation<Double>> spam = new ArrayList<>();
+        byGroup.forEach((group, hits) -> (SPAM.contains(group) ? spam : story).addAll(hits));
+        return ChangedDecisions.of(Unit.LINE, story, spam);
     }
 
     private static double hit(Text text, int line, CleanedArticle cleaned) {

@@ -27,11 +27,16 @@ public final class SiteRemovals {
 
     /** Learns templates from all articles of the sites, and cleans with them. */
     public List<RemovalCounts> withTemplates() throws IOException {
+        return ofRule(templateRule());
+    }
+
+    /** Returns the rule that {@link #withTemplates} counts. It cleans each article once, and is not thread-safe. */
+    public Predicate<Label> templateRule() throws IOException {
         SiteTemplates templates = TemplateLearner.of(classifier)
                 .learn(sink ->
                         sites.forEach(site -> site.articles().forEach(one -> sink.add(one.site(), one.article()))))
                 .templates();
-        return ofRule(removals(ArticleCleaner.of(classifier).withTemplates(templates)));
+        return removals(ArticleCleaner.of(classifier).withTemplates(templates));
     }
 
     /** Removes the lines that the model or the {@link CountingRule} removes. */
