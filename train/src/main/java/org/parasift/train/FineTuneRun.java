@@ -27,6 +27,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.internal.tuning.TopicSetting;
 
@@ -39,6 +40,12 @@ public final class FineTuneRun {
 
     /** A lead in F1 that selects the model from scratch even if there are too few articles for a significance test. */
     private static final double DECISIVE = 0.2;
+
+    /** Held-out scores on fewer articles do not show whether a model from scratch also works on other sites. */
+    private static final int ENOUGH_ARTICLES = 100;
+
+    /** A fine-tuned model has learned its labels if it follows this fraction of each class. */
+    private static final double MOST_LABELS = 0.8;
 
     /** A smaller difference in F1 may print as a tie. */
     private static final double VISIBLE = 0.001;
@@ -129,6 +136,14 @@ public final class FineTuneRun {
                 candidates(heldOut, bySite, baseline, forScratch.isEmpty()),
                 forScratch.orElseGet(() -> reasonForFineTuning(heldOut, baseline)));
         List<String> warnings = warnings();
+        if (baseline.anyTopic().filter(FineTuneRun::contradictsLabels).isPresent()) {
+            warnings.add("THE LABELS MAY BE REVERSED: the " + base.name() + " model contradicts most labels of both"
+                    + " classes. Label the story on-topic, and what should be removed spam.");
+        }
+        if (forScratch.isPresent()) {
+            warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
+                    + base.name() + " model removes. Check it on other articles.");
+        }
         baseline.storyLoss(
                         forScratch.isPresent() ? heldOut.ofScratch() : heldOut.ofTuned(),
                         TopicSetting.keepsFilter(chosen.model()))
@@ -138,6 +153,10 @@ public final class FineTuneRun {
                 corpus, chosen.warned(warnings), settings, json -> completeMetrics(json, scratch, selection));
         progress.step("done", STEPS, STEPS);
         return new Result(result, selection);
+    }
+
+    private static boolean contradictsLabels(Decisions decisions) {
+        return decisions.recall() < 0.5 && decisions.kept() < 0.5;
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
@@ -243,15 +262,24 @@ public final class FineTuneRun {
         return clear ? Optional.of("its spam F1 is clearly higher") : Optional.empty();
     }
 
-    /** A model from scratch must beat the base model with either topic setting, and keep about as much of the story. */
+    /**
+     * A model from scratch must beat the base model with either topic setting, and keep about as much of the story. On a
+     * few articles, it replaces only a fine-tuned model that cannot learn them.
+     */
     private Optional<String> objectionToScratch(Scored heldOut, Baseline baseline) {
         double lead = f1(heldOut.ofScratch()) - baseline.bestF1();
         if (lead <= 0) {
             return Optional.of("training from scratch is " + (lead <= -VISIBLE ? "worse" : "no better") + " than the "
                     + base.name() + " model");
         }
-        return baseline.storyLoss(heldOut.ofScratch(), false)
-                .map(loss -> "training from scratch loses more story text");
+        if (baseline.storyLoss(heldOut.ofScratch(), false).isPresent()) {
+            return Optional.of("training from scratch loses more story text");
+        }
+        boolean isRisky = corpus.articles().size() < ENOUGH_ARTICLES
+                && new LabelAgreement(tuned, corpus.counted()).followsAtLeast(MOST_LABELS);
+        return isRisky
+                ? Optional.of("it follows your labels, and there are too few articles to train from scratch")
+                : Optional.empty();
     }
 
     private String reasonForFineTuning(Scored heldOut, Baseline baseline) {

@@ -94,7 +94,7 @@ public final class ScoreTable {
     }
 
     private static void baselines(StringBuilder text, Evaluation evaluation) {
-        text.append("How the model compares with simple rules\n");
+        text.append("How the model compares with rule-based baselines\n");
         List<List<String>> rows = new ArrayList<>();
         List<String> labels = evaluation.scores().labels();
         List<String> head = new ArrayList<>(List.of("classifier", "accuracy", "macro F1"));

@@ -64,7 +64,7 @@ public final class TrainingText {
                 .map(rule -> {
                     double lead = own - shown(rule.getValue().macroF1());
                     return "gain      " + (lead > 0 ? "" : "none: ") + "macro F1 " + Figures.signed(lead)
-                            + " on held-out rows, compared with the best simple rule (" + rule.getKey() + ")\n";
+                            + " on held-out rows, compared with the best baseline (" + rule.getKey() + ")\n";
                 })
                 .orElse("");
     }
@@ -129,7 +129,7 @@ public final class TrainingText {
                 + (leftOut == 0
                         ? ""
                         : "left out  " + Figures.count(leftOut, "spam paragraph")
-                                + " whose wording is that of story text\n");
+                                + " whose wording is that of the story, such as an appended article\n");
     }
 
     private static String data(TrainRun.Result result, Path from) {

@@ -427,7 +427,7 @@ async function tryIt(anyway = false) {
       parts.push(table, make('p', '', tried.state.figure.sentence.replace(/^./, first => first.toUpperCase())));
     }
     if (tried.topic.startsWith('filter') && !tried.topic.startsWith('filter kept')) parts.push(make('p', '', 'Topic ' + tried.topic + '.'));
-    if (tried.leftOut) parts.push(make('p', '', 'Training left out ' + count(tried.leftOut, 'dropped paragraph') + ' whose wording is that of story text.'));
+    if (tried.leftOut) parts.push(make('p', '', 'Training left out ' + count(tried.leftOut, 'dropped paragraph') + ' whose wording is that of the story, such as an appended article.'));
     tried.missed.forEach(group => parts.push(make('p', '', 'The model does not follow ' + group)));
     if (!tried.model) {
       const save = make('button', '', 'Save anyway');

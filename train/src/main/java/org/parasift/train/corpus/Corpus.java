@@ -139,9 +139,12 @@ public record Corpus(
         rejectSeveralLabels(Set.of());
         List<String> labels = labels();
         if (labels.size() < 2) {
+            String advice = labels.equals(List.of("spam")) && !plain
+                    ? "also label the story paragraphs, as on-topic"
+                    : "see --label-column";
             throw invalid(
                     labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),
-                    "rows of two or more labels; see --label-column");
+                    "rows of two or more labels; " + advice);
         }
         return this;
     }

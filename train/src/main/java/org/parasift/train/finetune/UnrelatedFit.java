@@ -102,12 +102,18 @@ final class UnrelatedFit {
         boolean hasAppendedArticle =
                 article.stream().filter(UnrelatedFit::isSpamLikeNews).count() > CorrectionFit.LONGEST_NOTICE;
         for (Row row : article) {
-            if ((row.isSpam && row.paragraph.logOdds() < SPAM_FLOOR) || (hasAppendedArticle && isSpamLikeNews(row))) {
+            if ((row.isSpam && offset(row) < SPAM_FLOOR) || (hasAppendedArticle && isSpamLikeNews(row))) {
                 leftOut.addAll(row.labels);
             } else {
                 rows.add(row);
             }
         }
+    }
+
+    /** Returns the log-odds from which a change would have to carry a paragraph across the threshold. */
+    private double offset(Row row) {
+        TunableParagraph paragraph = row.paragraph;
+        return paragraph.logOdds() >= threshold ? paragraph.logOdds() : paragraph.beforeIncrease();
     }
 
     private static boolean isSpamLikeNews(Row row) {
@@ -129,7 +135,7 @@ final class UnrelatedFit {
         Problem problem = new Problem(vectors.size());
         int clearStory = 0;
         for (Row row : rows) {
-            double logOdds = row.paragraph.logOdds();
+            double logOdds = offset(row);
             if (row.isSpam || logOdds > STORY_FLOOR) {
                 problem.add(row.isSpam, logOdds - threshold, row.paragraph.features());
             } else if (clearStory++ < MOST_CLEAR_STORY) {

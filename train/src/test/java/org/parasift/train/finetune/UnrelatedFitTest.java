@@ -95,6 +95,24 @@ class UnrelatedFitTest {
     }
 
     @Test
+    void aProtectedParagraphIsKeptDespiteALowThreshold() {
+        List<String> lines = new ArrayList<>(IntStream.range(0, RECIPE)
+                .filter(p -> p != FORECAST)
+                .mapToObj(article(0)::text)
+                .toList());
+        lines.add("“Play the best online slots and claim your welcome bonus today, with no deposit required.”");
+        lines.add(article(0).text(RECIPE + 1));
+        Article quoting = Article.of("", lines);
+        List<Example> rows = IntStream.range(0, lines.size())
+                .mapToObj(p -> new Example(quoting, p, "on-topic", "", Sure.YES, "", 0))
+                .toList();
+        Model strict = BASE.withDropThreshold(0.4);
+        assertThat(new LabelAgreement(strict, rows).isComplete()).isFalse();
+        assertThat(new LabelAgreement(new FineTuner(strict, 1).fit(rows), rows).unfollowed())
+                .isEmpty();
+    }
+
+    @Test
     void furtherLabelsCanReverseEarlierOnes() {
         List<Example> allStory = labels().stream()
                 .map(row -> row.labelled("on-topic", "", Sure.YES))

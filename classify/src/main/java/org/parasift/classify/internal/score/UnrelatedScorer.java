@@ -115,7 +115,11 @@ public final class UnrelatedScorer implements UnitScorer {
     public TunableParagraph tunable(List<Integer> lines) {
         reader.words.read(reader.page, first, last);
         return new TunableParagraph(
-                lines, beforeIncrease() + tuning, safeguard != Safeguard.NO_EVIDENCE, TuningFeatures.of(reader.words));
+                lines,
+                logOdds(),
+                beforeIncrease() + tuning,
+                safeguard != Safeguard.NO_EVIDENCE,
+                TuningFeatures.of(reader.words));
     }
 
     /** Returns what the paragraph is most like. */

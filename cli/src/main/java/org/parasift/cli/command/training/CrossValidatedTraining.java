@@ -46,10 +46,11 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
         LabelAgreement before = new LabelAgreement(start, corpus.counted());
         LabelAgreement after = new LabelAgreement(saved, corpus.counted());
         if (before.isComplete() && after.isComplete()) {
-            return "next      " + startName + " already follows every label; correct its errors with parasift label\n";
+            return "next      " + startName
+                    + " follows every label already; label articles that it gets wrong, with parasift label\n";
         }
         return LabelAgreementText.of(after, before, startName)
-                + "next      to gain more on new articles, label more of them with parasift label\n";
+                + "next      to do better on new articles, label more of them with parasift label\n";
     }
 
     /** Trains a linear model from scratch. */

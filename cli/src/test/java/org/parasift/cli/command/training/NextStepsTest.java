@@ -50,6 +50,41 @@ class NextStepsTest {
                 .contains("Give both paragraphs the same label");
     }
 
+    /** Writes short articles whose middle paragraph is one kind of spam, which a model from scratch learns at once. */
+    private Path notices(String storyLabel, String noticeLabel, String notice) throws IOException {
+        StringBuilder rows = new StringBuilder("article,paragraph,label,text\n");
+        for (String country : List.of("Armenia", "Sudan", "Serbia", "Pakistan", "Colombia", "Lebanon")) {
+            rows.append("""
+                    %1$s,0,%2$s,The army of %1$s left the border after %1$s had agreed to a ceasefire.
+                    %1$s,1,%3$s,%4$s
+                    %1$s,2,%2$s,Sanctions on %1$s will end if %1$s resumes the peace talks.
+                    """.formatted(country, storyLabel, noticeLabel, notice.formatted(rows.length())));
+        }
+        return Files.writeString(folder.resolve("notices.csv"), rows);
+    }
+
+    @Test
+    void aFewArticlesDoNotReplaceWhatTheBuiltInModelKnows() throws IOException {
+        assertThat(train(notices("on-topic", "spam", "Lane %d of the ring road is closed for resurfacing tonight."))
+                        .succeeded()
+                        .out())
+                .contains("chosen    fine-tuned")
+                .doesNotContain("REVERSED", "missed");
+    }
+
+    @Test
+    void reversedLabelsGetAWarning() throws IOException {
+        assertThat(train(notices("spam", "on-topic", "Sign up for our newsletter and get %d stories free."))
+                        .succeeded()
+                        .out())
+                .contains("THE LABELS MAY BE REVERSED");
+    }
+
+    @Test
+    void articlesWithOnlySpamLabelsNeedStoryLabelsToo() throws IOException {
+        assertThat(train(notices("spam", "spam", "Offer %d")).err()).contains("also label the story paragraphs");
+    }
+
     @Test
     void aUsefulModelHasAGainButIsNotScoredSilentlyOnItsOwnTable() {
         assertThat(train(SECTIONS).succeeded().out())

@@ -65,6 +65,6 @@ public final class GuessingCheck {
                     + " rows, so the text and label columns may be swapped; see --text-column and --label-column.";
         }
         return WARNING + "Check that --text-column and --label-column name the right columns, that each label is in"
-                + " the row of its text and is not reversed, and that each label has ten or more varied examples.";
+                + " the row of its text, and that each label has ten or more varied examples.";
     }
 }

@@ -35,11 +35,12 @@ public final class LabelAgreement {
                 "with the opposite label on the same text",
                 "Give both paragraphs the same label, unless their places justify the difference."),
         TOPIC("on story text that the topic filter removes", "Pass --any-topic to keep articles on any topic."),
-        STORY("on story text that is removed", "Check the label, or keep such lines with clean --keep PHRASE."),
+        STORY(
+                "on story text that is removed",
+                "Check the label. Raise --drop-threshold, or keep such lines with clean --keep PHRASE."),
         SPAM(
                 "on spam that stays",
-                "Spam that reads like news is learned only if it recurs. Label it in more articles, or remove it with"
-                        + " clean --drop PHRASE.");
+                "Check the label. Label such lines in more articles, or remove them with clean --drop PHRASE.");
 
         final String description;
         final String advice;
@@ -81,6 +82,11 @@ public final class LabelAgreement {
     public long followed(boolean asSpam) {
         return labelled(asSpam)
                 - misses.stream().filter(miss -> isSpam(miss.row) == asSpam).count();
+    }
+
+    /** Returns whether the model follows a fraction of the spam labels, and of the story labels. */
+    public boolean followsAtLeast(double fraction) {
+        return followed(true) >= fraction * labelled(true) && followed(false) >= fraction * labelled(false);
     }
 
     /** Returns whether the model follows every label. */
