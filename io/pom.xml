@@ -72,6 +72,11 @@
       <artifactId>aalto-xml</artifactId>
       <version>1.4.0</version>
     </dependency>
+    <dependency>
+      <groupId>com.github.joniles</groupId>
+      <artifactId>rtfparserkit</artifactId>
+      <version>1.16.0</version>
+    </dependency>
     <!-- Unlike the JDK, it reads a ZIP file from a channel, so the temporary copy needs no name. -->
     <dependency>
       <groupId>org.apache.commons</groupId>

@@ -105,7 +105,7 @@
           <execution>
             <id>notices</id>
             <configuration>
-              <includedArtifacts>(?&lt;=:)(picocli|jsoup|commonmark|commonmark-ext-gfm-tables|commons-csv|dec|aircompressor|xz|apache-mime4j-core|aalto-xml|stax2-api)$</includedArtifacts>
+              <includedArtifacts>(?&lt;=:)(picocli|jsoup|commonmark|commonmark-ext-gfm-tables|commons-csv|dec|aircompressor|xz|apache-mime4j-core|aalto-xml|stax2-api|rtfparserkit)$</includedArtifacts>
               <overrideUrl combine.self="override"/>
             </configuration>
           </execution>
@@ -118,7 +118,7 @@
           <execution>
             <id>notices</id>
             <configuration>
-              <includeArtifactIds>picocli,jsoup,commonmark,commonmark-ext-gfm-tables,commons-csv,dec,aircompressor,xz,apache-mime4j-core,aalto-xml,stax2-api</includeArtifactIds>
+              <includeArtifactIds>picocli,jsoup,commonmark,commonmark-ext-gfm-tables,commons-csv,dec,aircompressor,xz,apache-mime4j-core,aalto-xml,stax2-api,rtfparserkit</includeArtifactIds>
             </configuration>
           </execution>
           <execution>
@@ -163,6 +163,7 @@
                   <include>org.apache.james:apache-mime4j-core</include>
                   <include>com.fasterxml:aalto-xml</include>
                   <include>org.codehaus.woodstox:stax2-api</include>
+                  <include>com.github.joniles:rtfparserkit</include>
                 </includes>
               </artifactSet>
               <filters combine.children="append">

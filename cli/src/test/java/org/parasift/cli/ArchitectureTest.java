@@ -212,7 +212,7 @@ class ArchitectureTest {
             .resideOutsideOfPackages(IO)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("org.apache.commons.csv..", "org.jsoup..");
+            .resideInAnyPackage("org.apache.commons.csv..", "org.jsoup..", "com.rtfparserkit..");
 
     @ArchTest
     static final ArchRule picocliLivesInCliOnly = noClasses()

@@ -74,7 +74,7 @@ class FileProblemsTest {
             delimiterString = "=>",
             value = {
                 "inbox => From a@b Mon␊Subject: x␊␊y => a mailbox (expected text; save its messages as separate .eml files)",
-                "paper.txt => %PDF-1.7␊x => a PDF (expected text; save it with pdftotext)",
+                "paper.txt => %PDF-1.7␊x => a PDF (expected text; download it as Word, RTF or HTML, or convert it with pdftotext)",
                 "text.csv => The talks go on. => no column 'text' (expected it among the columns The talks go on.;",
                 "text.jsonl => The talks go on. => text.jsonl:1: not a JSON object",
                 "text.warc => The talks go on. => text.warc: ",

@@ -29,7 +29,7 @@ public enum Format {
     XLSX(false, ".xlsx", ".xlsm"),
     /** A Parquet table. */
     PARQUET(true, ".parquet"),
-    /** A Word file: one article, or several in a Nexis Uni export. */
+    /** A Word or RTF file: one article, or several in a press export. RTF is recognized by its content. */
     DOCX(true, ".docx", ".docm");
 
     private static final List<String> COMPRESSED = List.of(".gz", ".zst", ".xz", ".br");

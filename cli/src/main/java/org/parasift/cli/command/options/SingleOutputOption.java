@@ -15,6 +15,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.read.FolderFiles;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -92,7 +93,7 @@ public final class SingleOutputOption {
                 .findFirst();
     }
 
-    /** Returns whether an input and the output are both named as Word files. Other input may be written under any name. */
+    /** Returns whether an input and the output are both named as Word or RTF files. Other input may be written under any name. */
     private static boolean expectsWord(CommandSpec command, String output) {
         return isWord(output)
                 && command.positionalParameters().stream()
@@ -101,7 +102,7 @@ public final class SingleOutputOption {
     }
 
     private static boolean isWord(String name) {
-        return Format.of(name).equals(Optional.of(Format.DOCX));
+        return Format.of(name).equals(Optional.of(Format.DOCX)) || FolderFiles.isRtf(name);
     }
 
     private Optional<Path> folder() {

@@ -2,13 +2,17 @@ package org.parasift.io.internal.binary;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.parasift.text.ParagraphSplitter;
 
@@ -18,6 +22,8 @@ import org.parasift.text.ParagraphSplitter;
  */
 public final class WordFile {
     private static final String KIND = "Word file";
+    private static final Pattern RTF = Pattern.compile("(?:\u00EF\u00BB\u00BF)?\\s{0,32}(\\{\\\\rtf)");
+    private static final int HEAD = 64;
 
     /** The memory that a paragraph or bookmark takes besides its text. */
     private static final int OVERHEAD_BYTES = 16;
@@ -41,8 +47,25 @@ public final class WordFile {
         this.warnings = warnings;
     }
 
-    /** Reads a file. Throws {@link IOException} if it is damaged or exceeds a limit. */
+    /** Returns whether a file with these first bytes is RTF, which may follow a byte order mark or whitespace. */
+    public static boolean beginsRtf(byte[] head) {
+        return RTF.matcher(new String(head, StandardCharsets.ISO_8859_1)).lookingAt();
+    }
+
+    /** Reads a Word or RTF file. Throws {@link IOException} if it is damaged or exceeds a limit. */
     public static List<WordParagraph> read(
+            InputStream in, long largestRecord, int largestRatio, Consumer<String> warnings) throws IOException {
+        PushbackInputStream file = new PushbackInputStream(in, HEAD);
+        byte[] head = file.readNBytes(HEAD);
+        Matcher rtf = RTF.matcher(new String(head, StandardCharsets.ISO_8859_1));
+        int start = rtf.lookingAt() ? rtf.start(1) : 0;
+        file.unread(head, start, head.length - start);
+        return beginsRtf(head)
+                ? RtfFile.read(file, largestRecord, warnings)
+                : readPackage(file, largestRecord, largestRatio, warnings);
+    }
+
+    private static List<WordParagraph> readPackage(
             InputStream in, long largestRecord, int largestRatio, Consumer<String> warnings) throws IOException {
         try (FileChannel copy = TemporaryFile.open()) {
             long size = in.transferTo(Channels.newOutputStream(copy));

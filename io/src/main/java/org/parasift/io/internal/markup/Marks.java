@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
+import org.parasift.io.internal.numerals.Numerals;
 
 /**
  * Writes footnote marks and raised or lowered numerals so that they stay distinct from the text before them. A raised
@@ -19,9 +20,7 @@ final class Marks {
     /** The XML elements that hold a note or refer to one. */
     static final Set<String> NOTES = Set.of("xref", "fn", "note", "footnote");
 
-    private static final int MAX_LENGTH = 16;
     private static final Pattern LABEL = Pattern.compile("\\d{1,3}[a-z]?([,–-] ?\\d{1,3})*|[a-z]|[ivx]+");
-    private static final Pattern NUMERAL = Pattern.compile("(?!.*\\p{L}{2})[^\\[(]*\\d.*");
     private static final Pattern NOTE = Pattern.compile("(?i)(foot|end|side)-?note|noteref|fnref|\\b(fn|citation)\\b");
     private static final Pattern RAISED = Pattern.compile("(?i)\\bsup(er(script)?)?\\b");
 
@@ -30,22 +29,22 @@ final class Marks {
     /** Returns how to write the text at the start of some inline elements, after the character {@code before}. */
     static String write(String words, Collection<Element> elements, char before) {
         String mark = words.strip();
-        if (mark.length() > MAX_LENGTH || (mark.length() > 4 && mark.chars().noneMatch(Character::isDigit))) {
+        if (mark.length() > Numerals.MAX_LENGTH
+                || (mark.length() > 4 && mark.chars().noneMatch(Character::isDigit))) {
             return words;
         }
         boolean attached = !Character.isWhitespace(before) && before != '[' && before != '(';
         if (attached && LABEL.matcher(mark).matches() && elements.stream().anyMatch(Marks::isNote)) {
             return words.replace(mark, "[" + mark + "]");
         }
-        if (before == '[' || !NUMERAL.matcher(mark).matches()) {
+        if (before == '[' || !Numerals.isNumeral(mark)) {
             return words;
         }
         if (elements.stream().anyMatch(Marks::isRaised)) {
-            return translate(words, "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻⁻");
+            return Numerals.raise(words);
         }
-        boolean afterFigure = Character.isDigit(before) || before == '/' || before == '⁄';
-        return afterFigure && elements.stream().anyMatch(element -> element.nameIs("sub"))
-                ? translate(words, "₀₁₂₃₄₅₆₇₈₉₊₋₋₋")
+        return Numerals.isPartOfFigure(before) && elements.stream().anyMatch(element -> element.nameIs("sub"))
+                ? Numerals.lower(words)
                 : words;
     }
 
@@ -62,14 +61,5 @@ final class Marks {
         return element.nameIs("sup")
                 || RAISED.matcher(element.className() + " " + element.attr("style") + " " + element.attr("rend"))
                         .find();
-    }
-
-    private static String translate(String words, String forms) {
-        char[] chars = words.toCharArray();
-        for (int i = 0; i < chars.length; i++) {
-            int index = "0123456789+-−–".indexOf(chars[i]);
-            chars[i] = index < 0 ? chars[i] : forms.charAt(index);
-        }
-        return new String(chars);
     }
 }

@@ -36,6 +36,9 @@ public final class DocumentReaders {
     public static DocumentReader open(
             InputStream raw, FolderFiles.Source source, ReadOptions options, String blank, boolean pipe)
             throws IOException {
+        if (source.exportsOnly()) {
+            return new ExportsOnly(raw, source, options);
+        }
         String name = source.name();
         Partition partition = Partition.of(name, source.folder());
         InputStream content = Decompression.open(raw, name, options.largestRatio());

@@ -20,13 +20,14 @@ import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.io.Notices;
+import org.parasift.train.io.UnsupportedFormat;
 
 /**
  * Lists the article files of a folder recursively, sorted by name and following links. Every other file or folder is reported as
  * skipped, except for the files in which a run keeps its own state.
  */
 public final class FolderFiles extends SimpleFileVisitor<Path> {
-    private static final String BY_NAME = "; pass such files by name to read them";
+    static final String BY_NAME = "; pass such files by name to read them";
     private static final String OFFICE_LOCK_PREFIX = "~$";
     private static final String MAC_ARCHIVE_FOLDER = "__MACOSX";
     private static final Set<String> NO_ARTICLES =
@@ -40,6 +41,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
             Pattern.compile("(README|LICEN[CS]E|NOTICE|COPYING|COPYRIGHT|AUTHORS"
                     + "|CONTRIBUT(ING|ORS)|CHANGE(S|LOG)|INSTALL|SECURITY|CODE_OF_CONDUCT|MANIFEST|LABELS)(\\.md)?");
 
+    private static final Pattern RTF = Pattern.compile("(?i)\\.rtf(\\.(gz|zst|xz|br))?$");
     private static final Pattern SUFFIX = Pattern.compile("\\.(?![0-9]+$)[A-Za-z0-9~]{1,8}$");
 
     private final Path folder;
@@ -49,8 +51,17 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     private final List<Path> ignored = new ArrayList<>();
     private final List<Path> loops = new ArrayList<>();
 
-    /** A file and its subfolder within the input folder, with a slash after each name. */
-    public record Source(String name, String folder) {}
+    /**
+     * A file to read.
+     *
+     * @param folder its subfolder within the input folder, with a slash after each name
+     * @param exportsOnly whether it is skipped unless it is a press export
+     */
+    public record Source(String name, String folder, boolean exportsOnly) {
+        public Source(String name, String folder) {
+            this(name, folder, false);
+        }
+    }
 
     private FolderFiles(Path folder, Optional<Format> asked) {
         this.folder = folder;
@@ -66,7 +77,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
             String first = Stream.of(found.others, found.ignored)
                     .filter(skipped -> !skipped.isEmpty())
                     .findFirst()
-                    .map(skipped -> "; other files must be passed by name, such as " + Collections.min(skipped))
+                    .map(skipped -> advice(Collections.min(skipped).toString()))
                     .orElse("");
             throw new InvalidInputException(
                     name, 0, "a folder without articles", "text, pages, JSON, XML or crawls in it" + first);
@@ -76,16 +87,31 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         found.loops.stream()
                 .sorted()
                 .forEach(link -> notices.add("a link to an enclosing folder, skipped", link.toString()));
+        boolean mixed = found.files.stream().anyMatch(file -> !isRtf(name(file)));
         return found.files.stream()
                 .map(Path::toString)
                 .sorted()
-                .map(file -> new Source(file, found.between(file)))
+                .map(file -> new Source(file, found.between(file), mixed && isRtf(file)))
                 .toList();
+    }
+
+    private static String advice(String skipped) {
+        return UnsupportedFormat.conversion(skipped)
+                .map(conversion -> "; " + skipped + " is " + conversion)
+                .orElse("; other files must be passed by name, such as " + skipped);
+    }
+
+    /** Returns whether a name is that of an RTF file. {@link Format} has no constant for them. */
+    public static boolean isRtf(String name) {
+        return RTF.matcher(name).find();
     }
 
     /** Reports a file that was skipped because of its suffix, or because it is a pipe or device. */
     public static void reportOtherType(String file, Notices notices) {
-        notices.skip("a file of another type", BY_NAME, file);
+        String hint = UnsupportedFormat.conversion(file)
+                .map(conversion -> "; it is " + conversion)
+                .orElse(BY_NAME);
+        notices.skip("a file of another type", hint, file);
     }
 
     /** Reports a file or folder that was skipped because its name {@linkplain #isIgnored(String) is ignored}. */
@@ -165,7 +191,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     }
 
     private boolean isWanted(String name) {
-        Optional<Format> format = Format.of(name);
+        Optional<Format> format = isRtf(name) ? Optional.of(Format.DOCX) : Format.of(name);
         if (format.isEmpty()) {
             return hasNoSuffix(name);
         }

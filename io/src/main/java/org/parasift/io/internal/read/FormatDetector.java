@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.binary.WordFile;
 import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.EncodedInput;
@@ -75,7 +76,7 @@ final class FormatDetector {
         if (DataReaders.beginsParquet(head)) {
             return Format.PARQUET;
         }
-        if (isWord(head, options.format().or(() -> Format.of(name)))) {
+        if (WordFile.beginsRtf(head) || isWord(head, options.format().or(() -> Format.of(name)))) {
             return Format.DOCX;
         }
         if (DataReaders.beginsXlsx(head)) {

@@ -72,8 +72,10 @@ class FolderFilesTest {
                         "sub/|sub/g.html");
         assertThat(notices.lines())
                 .containsExactly(
-                        folder.resolve("i.csv") + ", " + folder.resolve("j.pdf")
+                        folder.resolve("i.csv")
                                 + ": a file of another type, skipped; pass such files by name to read them",
+                        folder.resolve("j.pdf") + ": a file of another type, skipped; it is a PDF: download it as Word,"
+                                + " RTF or HTML, or convert it with pdftotext",
                         folder.resolve(".DS_Store") + ", " + folder.resolve("._b.txt") + ", " + folder.resolve(".git")
                                 + " and 5 more: a hidden, system or documentation file, skipped; pass such files by name to read them");
         assertThat(found(new Notices(), Format.CSV)).contains("|i.csv").doesNotContain("|b.txt");

@@ -67,7 +67,7 @@ class FormatDetectorTest {
             value = {
                 "story;date␊The talks;3 => a file that may be a table (expected a text; see --from csv and --from"
                         + " text)",
-                "%PDF-1.7␊x => a PDF (expected text; save it with pdftotext)",
+                "%PDF-1.7␊x => a PDF (expected text; download it as Word, RTF or HTML, or convert it with pdftotext)",
                 "PK␃␄␀a.txt => a ZIP archive (expected text; extract it with unzip and pass the folder)",
             })
     void whatIsNotReadIsNamedWithTheWayOut(String content, String message) {

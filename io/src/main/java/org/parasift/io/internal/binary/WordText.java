@@ -1,0 +1,178 @@
+package org.parasift.io.internal.binary;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.parasift.text.ParagraphSplitter;
+
+/** Collects the paragraphs of a Word or RTF file from its visible runs, within the size limit of a record. */
+final class WordText {
+    /** The memory that a paragraph, bookmark or font takes besides its text. */
+    static final int OVERHEAD_BYTES = 16;
+
+    /** The maximum depth of nested elements or groups. */
+    static final int MAX_DEPTH = 10_000;
+
+    private static final Pattern SYMBOL_FIELD = Pattern.compile(
+            "(?is)\\s*+SYMBOL\\s++(0x\\p{XDigit}{1,4}|\\d{1,5})\\b(?:.*?\\\\f\\s*+(\"[^\"]*+\"|\\S++))?");
+    private static final Pattern EQUATION_FIELD = Pattern.compile("(?i)\\s*+(?:EQ\\s|EMBED\\s++Equation)");
+
+    private final long largestRecord;
+    private final Consumer<String> warnings;
+    private final List<WordParagraph> paragraphs = new ArrayList<>();
+
+    /** The paragraphs that are interrupted by a text box, innermost first. */
+    private final Deque<StringBuilder> interrupted = new ArrayDeque<>();
+
+    /** The last characters of the paragraph that share a format. Word splits runs anywhere, even inside a number. */
+    private final StringBuilder run = new StringBuilder();
+
+    /** The size at the start of each open part of an equation, innermost first. */
+    private final Deque<Long> equationStarts = new ArrayDeque<>();
+
+    private final List<String> bookmarks = new ArrayList<>();
+    private StringBuilder paragraph = new StringBuilder();
+    private RunFormat format = RunFormat.PLAIN;
+    private boolean ruled;
+    private boolean afterArgument;
+    private long size;
+
+    WordText(long largestRecord, Consumer<String> warnings) {
+        this.largestRecord = largestRecord;
+        this.warnings = warnings;
+    }
+
+    void append(String text, RunFormat textFormat) throws IOException {
+        if (text.isEmpty()) {
+            return;
+        }
+        reserve(text.length());
+        if (!textFormat.equals(format)) {
+            endRun(text.charAt(0));
+            format = textFormat;
+        }
+        run.append(text);
+        afterArgument = false;
+    }
+
+    /** Appends the characters that a symbol font shows for these codes. */
+    void appendSymbols(String codes, SymbolFont font, RunFormat textFormat) throws IOException {
+        String text = font.decode(codes);
+        if (text.indexOf(SymbolFont.UNKNOWN) >= 0) {
+            warnings.accept("an unknown character of a symbol font was replaced with U+FFFD");
+        }
+        append(text, textFormat);
+    }
+
+    /** Appends a character that names its own font. */
+    void appendSymbol(int code, String fontName, RunFormat textFormat) throws IOException {
+        Optional<SymbolFont> font = SymbolFont.named(fontName);
+        if (font.isPresent() || SymbolFont.isPrivateCode(code)) {
+            appendSymbols(Character.toString(code), font.orElse(SymbolFont.OTHER), textFormat);
+        } else {
+            append(Character.toString(code), textFormat);
+        }
+    }
+
+    /** Handles a field without a stored result, whose instruction says what it shows: {@code SYMBOL 176 \f "Symbol"}. */
+    void appendField(String instruction, RunFormat textFormat) throws IOException {
+        Matcher symbol = SYMBOL_FIELD.matcher(instruction);
+        if (symbol.lookingAt()) {
+            String code = symbol.group(1);
+            String font = symbol.group(2) == null ? "" : symbol.group(2).replace("\"", "");
+            appendSymbol(code.matches("\\d+") ? Integer.parseInt(code) : Integer.decode(code), font, textFormat);
+        } else if (EQUATION_FIELD.matcher(instruction).lookingAt()) {
+            skipEquation();
+        }
+    }
+
+    void beginEquationPart(EquationPart part) throws IOException {
+        append(afterArgument && part.equals(EquationPart.ARGUMENT) ? ", " : part.opening(), RunFormat.PLAIN);
+        equationStarts.push(size);
+    }
+
+    /** Closes a part, or takes back its opening if it is empty, as the degree of a square root is. */
+    void endEquationPart(EquationPart part) throws IOException {
+        if (size > equationStarts.pop()) {
+            append(part.closing(), RunFormat.PLAIN);
+        } else {
+            run.setLength(Math.max(0, run.length() - part.opening().length()));
+        }
+        afterArgument = part.equals(EquationPart.ARGUMENT);
+    }
+
+    void skipEquation() {
+        warnings.accept("an equation in an older format was not read");
+    }
+
+    void skipNote() {
+        warnings.accept("footnotes and endnotes were not read");
+    }
+
+    void addBookmark(String name) throws IOException {
+        reserve(OVERHEAD_BYTES + name.length());
+        bookmarks.add(name);
+    }
+
+    /** Notes that a line is drawn in the current paragraph. */
+    void addRule() {
+        ruled = true;
+    }
+
+    void endParagraph() throws IOException {
+        reserve(OVERHEAD_BYTES);
+        endRun(' ');
+        paragraphs.add(new WordParagraph(ParagraphSplitter.trim(paragraph.toString()), bookmarks, ruled));
+        paragraph.setLength(0);
+        bookmarks.clear();
+        ruled = false;
+    }
+
+    /** Ends the paragraph if it has text, where nothing can continue it. */
+    void endOpenParagraph() throws IOException {
+        if (!paragraph.isEmpty() || !run.isEmpty()) {
+            endParagraph();
+        }
+    }
+
+    /** Interrupts the current paragraph. The paragraphs of the text box come before it. */
+    void beginTextBox() {
+        endRun(' ');
+        interrupted.push(paragraph);
+        paragraph = new StringBuilder();
+    }
+
+    void endTextBox() throws IOException {
+        endOpenParagraph();
+        paragraph = interrupted.pop();
+    }
+
+    List<WordParagraph> finish() throws IOException {
+        endOpenParagraph();
+        return paragraphs;
+    }
+
+    /** Counts memory toward the limit. */
+    void reserve(long bytes) throws IOException {
+        size += bytes;
+        if (size > largestRecord) {
+            throw tooLarge(largestRecord);
+        }
+    }
+
+    static IOException tooLarge(long largestRecord) {
+        return new IOException("a text of more than " + largestRecord + " bytes (see --largest-record)");
+    }
+
+    private void endRun(char after) {
+        char before = paragraph.isEmpty() ? ' ' : paragraph.charAt(paragraph.length() - 1);
+        paragraph.append(format.write(run.toString(), before, after));
+        run.setLength(0);
+    }
+}

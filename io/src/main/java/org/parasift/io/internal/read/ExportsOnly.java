@@ -1,0 +1,85 @@
+package org.parasift.io.internal.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.IoMessages;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
+
+/**
+ * Reads an RTF file that lies among the articles of a folder, if it is a press export. Any other may be a note or a
+ * licence, so it is reported as skipped, even if it is damaged, and changes neither the records nor the exit code.
+ */
+final class ExportsOnly extends DocumentReader {
+    private final InputStream raw;
+    private final FolderFiles.Source source;
+    private @Nullable DocumentReader export;
+    private boolean started;
+
+    ExportsOnly(InputStream raw, FolderFiles.Source source, ReadOptions options) {
+        super(raw, source.name(), options, new Notices());
+        this.raw = raw;
+        this.source = source;
+    }
+
+    @Override
+    public @Nullable Document next() throws IOException {
+        if (started) {
+            return export == null ? null : export.next();
+        }
+        started = true;
+        try {
+            return first();
+        } catch (IOException e) {
+            skipUnreadable(IoMessages.of(name, e));
+        } catch (UncheckedIOException e) {
+            skipUnreadable(IoMessages.of(name, Objects.requireNonNull(e.getCause())));
+        } catch (MalformedDataException e) {
+            skipUnreadable(String.valueOf(InvalidInputException.in(name, e).getMessage()));
+        } catch (InvalidInputException e) {
+            skipUnreadable(String.valueOf(e.getMessage()));
+        }
+        return null;
+    }
+
+    private @Nullable Document first() throws IOException {
+        DocumentReader reader =
+                DocumentReaders.open(raw, new FolderFiles.Source(name, source.folder()), options, "", false);
+        Document first = reader.next();
+        notices.addAll(reader.notices);
+        if (first != null && isExported(first)) {
+            export = reader;
+            return first;
+        }
+        if (first != null) {
+            notices.skip("an RTF file that is not a press export", FolderFiles.BY_NAME, name);
+        }
+        return null;
+    }
+
+    /** An exported article has columns. If it failed, the number in its id tells it from a whole file. */
+    private boolean isExported(Document document) {
+        return document instanceof Document.Text text
+                ? !text.origin().rows().isEmpty()
+                : document.id().endsWith(InputFiles.fileName(name) + ":1");
+    }
+
+    private void skipUnreadable(String error) {
+        String cause = error.startsWith(name) ? error.substring(name.length()) : ": " + error;
+        notices.skip("an unreadable RTF file", cause, name);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (export != null) {
+            export.close();
+        }
+        super.close();
+    }
+}
