@@ -53,14 +53,19 @@ final class OfficePackage implements Closeable {
 
     /** Returns the name of the main part, or {@code fallback} if the package declares none. */
     String mainPart(String fallback) throws IOException, XMLStreamException {
-        return has("_rels/.rels") ? relations("").getOrDefault("officeDocument", fallback) : fallback;
+        return related("", "officeDocument", fallback);
+    }
+
+    /** Returns the name of the part of this type that a part refers to, or {@code fallback} if there is none. */
+    String related(String source, String type, String fallback) throws IOException, XMLStreamException {
+        return has(relationsOf(source)) ? relations(source).getOrDefault(type, fallback) : fallback;
     }
 
     /** Returns the parts that a part refers to, both by the last word of their type and by {@code #id}. */
     Map<String, String> relations(String source) throws IOException, XMLStreamException {
         String folder = source.substring(0, source.lastIndexOf('/') + 1);
         Map<String, String> parts = new HashMap<>();
-        try (OfficePart part = open(folder + "_rels/" + source.substring(folder.length()) + ".rels")) {
+        try (OfficePart part = open(relationsOf(source))) {
             while (part.find("Relationship", "")) {
                 String target = part.attribute("Target").toLowerCase(Locale.ROOT);
                 String name = target.startsWith("/") ? target.substring(1) : folder + target;
@@ -71,6 +76,11 @@ final class OfficePackage implements Closeable {
             }
         }
         return parts;
+    }
+
+    private static String relationsOf(String source) {
+        int name = source.lastIndexOf('/') + 1;
+        return source.substring(0, name) + "_rels/" + source.substring(name) + ".rels";
     }
 
     /** Opens each part at most once, so that the declared sizes bound the work. */

@@ -12,21 +12,22 @@ import java.util.zip.CheckedInputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.codehaus.stax2.XMLStreamReader2;
 
 /**
  * Streams the elements of one XML part of an Office file. Namespaces are ignored, so that Transitional and Strict OOXML are
  * read alike. The parser never loads a DTD or an external entity.
  */
 final class OfficePart extends CheckedInputStream {
+    private static final int MAX_DEPTH = 10_000;
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
     private final ZipArchiveEntry entry;
     private final String kind;
     private final RowSource.Limits limits;
-    private final XMLStreamReader xml;
+    private final XMLStreamReader2 xml;
     private long count;
     private long released;
 
@@ -39,13 +40,13 @@ final class OfficePart extends CheckedInputStream {
         XMLInputFactory factory = new InputFactoryImpl();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-        this.xml = factory.createXMLStreamReader((InputStream) this);
+        this.xml = (XMLStreamReader2) factory.createXMLStreamReader((InputStream) this);
     }
 
     /** Advances to the next start tag and returns its name, or an empty string at the end tag of {@code parent}. */
     String next(String parent) throws XMLStreamException {
         while (xml.hasNext()) {
-            int event = xml.next();
+            int event = nextEvent();
             if (event == XMLStreamConstants.START_ELEMENT) {
                 return xml.getLocalName();
             }
@@ -54,6 +55,30 @@ final class OfficePart extends CheckedInputStream {
             }
         }
         return "";
+    }
+
+    /** Advances to the next start or end tag and returns its name, or an empty string at the end of the part. */
+    String nextTag() throws XMLStreamException {
+        while (xml.hasNext()) {
+            int event = nextEvent();
+            if (event == XMLStreamConstants.START_ELEMENT || event == XMLStreamConstants.END_ELEMENT) {
+                return xml.getLocalName();
+            }
+        }
+        return "";
+    }
+
+    boolean isAtStartTag() {
+        return xml.isStartElement();
+    }
+
+    /** The parser keeps every open element in memory. */
+    private int nextEvent() throws XMLStreamException {
+        int event = xml.next();
+        if (xml.getDepth() > MAX_DEPTH) {
+            throw new XMLStreamException("elements nested more than " + MAX_DEPTH + " deep");
+        }
+        return event;
     }
 
     /** Advances to the next element with this name inside {@code parent}, which is empty for the whole part. */
@@ -68,7 +93,7 @@ final class OfficePart extends CheckedInputStream {
     /** Advances to the end tag of the current element. */
     void skipElement() throws XMLStreamException {
         for (int depth = 1; depth > 0; ) {
-            int event = xml.next();
+            int event = nextEvent();
             if (event == XMLStreamConstants.START_ELEMENT) {
                 depth++;
             } else if (event == XMLStreamConstants.END_ELEMENT) {

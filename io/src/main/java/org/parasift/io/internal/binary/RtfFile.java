@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.parasift.io.internal.binary.RtfGroup.Destination;
 
@@ -30,6 +29,7 @@ final class RtfFile extends RtfListenerAdaptor {
     /** The name and value of the shape property that makes a shape a line. */
     private static final String LINE_SHAPE = "shapeType20";
 
+    private static final int MAX_DEPTH = 10_000;
     private static final int MAX_CAPTURED_LENGTH = 256;
 
     private final RtfSource source;
@@ -78,8 +78,8 @@ final class RtfFile extends RtfListenerAdaptor {
 
     @Override
     public void processGroupStart() {
-        if (parents.size() == WordText.MAX_DEPTH) {
-            throw new IllegalStateException("groups nested more than " + WordText.MAX_DEPTH + " deep");
+        if (parents.size() == MAX_DEPTH) {
+            throw new IllegalStateException("groups nested more than " + MAX_DEPTH + " deep");
         }
         unchecked(this::decodeBytes);
         ignoreIfOptional();
@@ -178,6 +178,7 @@ final class RtfFile extends RtfListenerAdaptor {
             case shpinst, docmd, upr -> group.destination = Destination.CONTAINER;
             case ud -> group.destination = enclosingDestination();
             case shptxt, dptxbxtext -> beginTextBox();
+            case objclass -> capture(Destination.OBJECT_CLASS);
             case footnote -> {
                 text.skipNote();
                 group.destination = Destination.IGNORED;
@@ -314,14 +315,8 @@ final class RtfFile extends RtfListenerAdaptor {
     private void addText(String characters) throws IOException {
         if (group.isVisible()) {
             // Files are often padded with NUL.
-            String shown = characters.replace("\0", "");
+            text.append(characters.replace("\0", ""), fonts.symbolFont(group.font), group.format());
             instruction = "";
-            Optional<SymbolFont> symbols = fonts.symbolFont(group.font);
-            if (symbols.isPresent()) {
-                text.appendSymbols(shown, symbols.get(), group.format());
-            } else {
-                text.append(shown, group.format());
-            }
         } else if (group.destination == Destination.FONT_TABLE) {
             fonts.appendToName(group.font, shorten(characters));
         } else if (group.destination != Destination.BODY && !ignoresText() && captured.length() < MAX_CAPTURED_LENGTH) {
@@ -362,6 +357,7 @@ final class RtfFile extends RtfListenerAdaptor {
         switch (destination) {
             case BOOKMARK -> text.addBookmark(captured.toString().strip());
             case FIELD_INSTRUCTION -> instruction = captured.toString();
+            case OBJECT_CLASS -> text.skipObject(captured.toString());
             case SHAPE_PROPERTY -> {
                 if (captured.toString().replace(" ", "").equals(LINE_SHAPE)) {
                     text.addRule();

@@ -16,6 +16,7 @@ final class RtfGroup {
         BOOKMARK,
         FIELD_INSTRUCTION,
         SHAPE_PROPERTY,
+        OBJECT_CLASS,
         /** Has no text of its own, but may contain a text box or the Unicode version of a text. */
         CONTAINER,
         IGNORED

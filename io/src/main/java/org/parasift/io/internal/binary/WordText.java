@@ -16,9 +16,6 @@ final class WordText {
     /** The memory that a paragraph, bookmark or font takes besides its text. */
     static final int OVERHEAD_BYTES = 16;
 
-    /** The maximum depth of nested elements or groups. */
-    static final int MAX_DEPTH = 10_000;
-
     private static final Pattern SYMBOL_FIELD = Pattern.compile(
             "(?is)\\s*+SYMBOL\\s++(0x\\p{XDigit}{1,4}|\\d{1,5})\\b(?:.*?\\\\f\\s*+(\"[^\"]*+\"|\\S++))?");
     private static final Pattern EQUATION_FIELD = Pattern.compile("(?i)\\s*+(?:EQ\\s|EMBED\\s++Equation)");
@@ -61,10 +58,10 @@ final class WordText {
         afterArgument = false;
     }
 
-    /** Appends the characters that a symbol font shows for these codes. */
-    void appendSymbols(String codes, SymbolFont font, RunFormat textFormat) throws IOException {
-        String text = font.decode(codes);
-        if (text.indexOf(SymbolFont.UNKNOWN) >= 0) {
+    /** Appends the characters that a symbol font, if there is one, shows for these codes. */
+    void append(String codes, Optional<SymbolFont> font, RunFormat textFormat) throws IOException {
+        String text = font.map(symbols -> symbols.decode(codes)).orElse(codes);
+        if (font.isPresent() && text.indexOf(SymbolFont.UNKNOWN) >= 0) {
             warnings.accept("an unknown character of a symbol font was replaced with U+FFFD");
         }
         append(text, textFormat);
@@ -72,12 +69,9 @@ final class WordText {
 
     /** Appends a character that names its own font. */
     void appendSymbol(int code, String fontName, RunFormat textFormat) throws IOException {
-        Optional<SymbolFont> font = SymbolFont.named(fontName);
-        if (font.isPresent() || SymbolFont.isPrivateCode(code)) {
-            appendSymbols(Character.toString(code), font.orElse(SymbolFont.OTHER), textFormat);
-        } else {
-            append(Character.toString(code), textFormat);
-        }
+        Optional<SymbolFont> unnamed =
+                SymbolFont.isPrivateCode(code) ? Optional.of(SymbolFont.OTHER) : Optional.empty();
+        append(Character.toString(code), SymbolFont.named(fontName).or(() -> unnamed), textFormat);
     }
 
     /** Handles a field without a stored result, whose instruction says what it shows: {@code SYMBOL 176 \f "Symbol"}. */
@@ -107,8 +101,19 @@ final class WordText {
         afterArgument = part.equals(EquationPart.ARGUMENT);
     }
 
-    void skipEquation() {
+    /** Notes an embedded object of another program, such as {@code Equation.3}. */
+    void skipObject(String program) {
+        if (program.strip().startsWith("Equation")) {
+            skipEquation();
+        }
+    }
+
+    private void skipEquation() {
         warnings.accept("an equation in an older format was not read");
+    }
+
+    void skipEmbeddedDocument() {
+        warnings.accept("an embedded document was not read; to include it, save the file in Word");
     }
 
     void skipNote() {
