@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -11,16 +13,31 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Resources;
 
 class WordTest {
     private static final String LINE = "<r><pict><line/></pict></r>";
     private static final String COVER = paragraphs("Job Number: 17", "Documents (2)", "1. Talks resume");
     private static final String HEADER =
             paragraphs("Talks resume", "The Courier", "March 4, 2031", "Copyright 2031", "Length:\u00A09 words");
+
+    private static final String STYLES = """
+            <styles>
+              <style type='paragraph' styleId='Normal' default='1'/>
+              <style type='paragraph' styleId='Draft'><rPr><vanish/></rPr></style>
+              <style type='paragraph' styleId='Initial'><pPr><framePr dropCap='margin'/></pPr></style>
+              <style type='character' styleId='Note'><rPr><vanish/></rPr></style>
+              <style type='character' styleId='Aside'><basedOn val='Note'/></style>
+              <style type='character' styleId='Greek'><rPr><rFonts ascii='Symbol' hAnsi='Symbol'/></rPr></style>
+              <style type='character' styleId='Mark'><basedOn val='Mark'/><rPr><vertAlign val='superscript'/></rPr></style>
+            </styles>
+            """;
 
     private final List<String> warnings = new ArrayList<>();
 
@@ -37,6 +54,32 @@ class WordTest {
         """)
     void anOrdinaryFileGivesItsVisibleText(String body, String text) throws IOException {
         assertThat(read(word(body))).containsExactly(text + "/");
+    }
+
+    static Stream<String> figures() {
+        return Resources.text(WordTest.class, "word.txt").lines().filter(line -> line.contains(" => "));
+    }
+
+    @ParameterizedTest
+    @MethodSource("figures")
+    void formattingNeverChangesAFigure(String line) throws IOException {
+        String[] sides = line.split(" +=> ", -1);
+        String body = sides[0].replaceAll("\\[([^|\\]]*)\\|([^\\]]*)]", "<r><rPr>$1</rPr><t>$2</t></r>");
+        byte[] file =
+                TableFiles.zip(Map.of("word/document.xml", "<body>" + body + "</body>", "word/styles.xml", STYLES));
+        assertThat(read(file)).containsExactly(sides[1].replace('␊', '/') + "/");
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+        <sym font='Marlett' char='F061'/>                         | an unknown character of a symbol font
+        <fldSimple instr='EQ \\f(1,2)'/>                           | an equation in an older format
+        <object><OLEObject ProgID='Equation.3'/></object>         | an equation in an older format
+        """)
+    void aFigureThatCannotBeReadIsReported(String content, String warning) throws IOException {
+        read(word("<p><r><t>1</t>" + content + "</r></p>"));
+        assertThat(warnings).singleElement().asString().contains(warning);
     }
 
     @ParameterizedTest
@@ -98,12 +141,27 @@ class WordTest {
     void anUnreadableFileFailsWithItsCause() throws IOException {
         assertFails(Arrays.copyOf(word(HEADER), 100), "a truncated or damaged Word file");
         assertFails(word("<p>"), "a damaged Word file");
+        assertFails(word("<a>".repeat(20_000) + "</a>".repeat(20_000)), "nested more than");
         assertFails(word(" ".repeat(17 << 20)), "--largest-ratio");
         assertFails(word(paragraphs("One.").repeat(1000)), "--largest-record");
         assertFails(TableFiles.zip(Map.of("keyword/a.txt", "One.")), "extract it with unzip");
         assertFails(
                 TableFiles.zip(Map.of("word/document.xml", "<!DOCTYPE p [<!ENTITY e 'One.'>]><p><t>&e;</t></p>")),
                 "a damaged Word file");
+    }
+
+    @Test
+    void inAFolderLocksAndEmptyWordFilesAreSkipped(@TempDir Path folder) throws IOException {
+        Files.write(folder.resolve("blank.docx"), word("<p/>"));
+        Files.createFile(folder.resolve("new.docx"));
+        Files.writeString(folder.resolve("~$5bn deal.txt"), "A story.");
+        Files.write(folder.resolve("~$port.txt"), Arrays.copyOf(new byte[] {1, 'A'}, 162));
+        try (Documents documents = ArticleIO.open(folder)) {
+            assertThat(documents).toIterable().map(WordTest::shown).containsExactly("A story.");
+            assertThat(documents.notices().skipped())
+                    .isEqualTo(Map.of("an empty Word file", 2L, "a hidden, system or documentation file", 1L));
+        }
+        assertFails(word("<p/>"), "no paragraph");
     }
 
     private void assertFails(byte[] file, String cause) throws IOException {

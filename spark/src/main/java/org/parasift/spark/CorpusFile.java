@@ -79,7 +79,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
     private static FileStatus[] matches(FileSystem system, Path pattern, Notices notices) throws IOException {
         List<FileStatus> wanted = new ArrayList<>();
         for (FileStatus match : Objects.requireNonNullElse(system.globStatus(pattern), new FileStatus[0])) {
-            if (isIgnored(match.getPath().getName(), match.isDirectory())) {
+            if (isIgnored(match.getPath().getName(), match.isDirectory()) || isOfficeLock(system, match)) {
                 reportIgnored(match.getPath(), notices);
             } else {
                 wanted.add(match);
@@ -98,10 +98,13 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         while (entries.hasNext()) {
             FileStatus status = entries.next();
             String name = name(status.getPath());
-            if (isIgnored(name.substring(input.length()).split("/", -1), status.isDirectory())) {
+            if (isIgnored(name.substring(input.length()).split("/", -1), status.isDirectory())
+                    || isOfficeLock(system, status)) {
                 reportIgnored(status.getPath(), notices);
             } else if (status.isDirectory()) {
                 addFolder(system, status.getPath(), input, notices, found);
+            } else if (status.getLen() == 0 && FolderFiles.isWord(name)) {
+                notices.skip("an empty Word file", "", name);
             } else if (Documents.mayHoldRecords(status.getPath().getName())) {
                 found.add(of(status, input));
             } else {
@@ -138,6 +141,11 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         return (name.startsWith("_") && !name.contains("="))
                 || name.endsWith("._COPYING_")
                 || (isFolder ? FolderFiles.isIgnoredFolder(name) : FolderFiles.isIgnored(name));
+    }
+
+    private static boolean isOfficeLock(FileSystem system, FileStatus status) {
+        Path path = status.getPath();
+        return status.isFile() && FolderFiles.isOfficeLock(path.getName(), status.getLen(), () -> system.open(path));
     }
 
     private static CorpusFile of(FileStatus status, String input) {

@@ -14,7 +14,6 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.document.Format;
 import org.parasift.io.internal.read.FolderFiles;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -95,14 +94,10 @@ public final class SingleOutputOption {
 
     /** Returns whether an input and the output are both named as Word or RTF files. Other input may be written under any name. */
     private static boolean expectsWord(CommandSpec command, String output) {
-        return isWord(output)
+        return FolderFiles.isWord(output)
                 && command.positionalParameters().stream()
                         .flatMap(inputs -> inputs.stringValues().stream())
-                        .anyMatch(SingleOutputOption::isWord);
-    }
-
-    private static boolean isWord(String name) {
-        return Format.of(name).equals(Optional.of(Format.DOCX)) || FolderFiles.isRtf(name);
+                        .anyMatch(FolderFiles::isWord);
     }
 
     private Optional<Path> folder() {

@@ -36,7 +36,7 @@ public final class DocumentReaders {
     public static DocumentReader open(
             InputStream raw, FolderFiles.Source source, ReadOptions options, String blank, boolean pipe)
             throws IOException {
-        if (source.exportsOnly()) {
+        if (source.condition() == FolderFiles.Condition.PRESS_EXPORT) {
             return new ExportsOnly(raw, source, options);
         }
         String name = source.name();

@@ -49,8 +49,8 @@ final class ExportsOnly extends DocumentReader {
     }
 
     private @Nullable Document first() throws IOException {
-        DocumentReader reader =
-                DocumentReaders.open(raw, new FolderFiles.Source(name, source.folder()), options, "", false);
+        FolderFiles.Source file = new FolderFiles.Source(name, source.folder(), FolderFiles.Condition.NOT_EMPTY);
+        DocumentReader reader = DocumentReaders.open(raw, file, options, "", false);
         Document first = reader.next();
         notices.addAll(reader.notices);
         if (first != null && isExported(first)) {

@@ -36,6 +36,7 @@ final class FileArticles extends DocumentReader {
 
     private final InputStream in;
     private final String folder;
+    private final boolean skipsEmpty;
     private final Format format;
     private final Deque<Document> documents = new ArrayDeque<>();
     private boolean done;
@@ -44,6 +45,7 @@ final class FileArticles extends DocumentReader {
         super(in, source.name(), options, new Notices());
         this.in = in;
         this.folder = source.folder();
+        this.skipsEmpty = source.condition() == FolderFiles.Condition.NOT_EMPTY;
         this.format = format;
     }
 
@@ -215,6 +217,10 @@ final class FileArticles extends DocumentReader {
     }
 
     private void add(String id, String text, Document.Origin origin) {
+        if (skipsEmpty && text.isBlank()) {
+            notices.skip("an empty Word file", "", InputFiles.shown(name));
+            return;
+        }
         documents.add(
                 options.emptyRows() && format == Format.XML && text.isBlank() && !id.equals(InputFiles.id(name))
                         ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)

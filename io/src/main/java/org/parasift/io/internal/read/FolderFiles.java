@@ -2,6 +2,8 @@ package org.parasift.io.internal.read;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -29,6 +31,11 @@ import org.parasift.train.io.UnsupportedFormat;
 public final class FolderFiles extends SimpleFileVisitor<Path> {
     static final String BY_NAME = "; pass such files by name to read them";
     private static final String OFFICE_LOCK_PREFIX = "~$";
+    private static final Pattern OFFICE_SUFFIX = Pattern.compile("(?i)\\.((doc|dot|xls|xlt|ppt)[xmb]?|rtf)$");
+
+    /** Word's lock file has 162 bytes, and Excel's 165. */
+    private static final int MAX_LOCK_SIZE = 165;
+
     private static final String MAC_ARCHIVE_FOLDER = "__MACOSX";
     private static final Set<String> NO_ARTICLES =
             Set.of("labels.csv", "Thumbs.db", "desktop.ini", "_SUCCESS", "_metadata", "_common_metadata");
@@ -55,12 +62,19 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
      * A file to read.
      *
      * @param folder its subfolder within the input folder, with a slash after each name
-     * @param exportsOnly whether it is skipped unless it is a press export
      */
-    public record Source(String name, String folder, boolean exportsOnly) {
+    public record Source(String name, String folder, Condition condition) {
         public Source(String name, String folder) {
-            this(name, folder, false);
+            this(name, folder, Condition.NONE);
         }
+    }
+
+    /** What a file must be in order to be read rather than skipped. */
+    public enum Condition {
+        NONE,
+        /** For a Word file in a folder, where file managers create empty ones. */
+        NOT_EMPTY,
+        PRESS_EXPORT
     }
 
     private FolderFiles(Path folder, Optional<Format> asked) {
@@ -91,8 +105,15 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return found.files.stream()
                 .map(Path::toString)
                 .sorted()
-                .map(file -> new Source(file, found.between(file), mixed && isRtf(file)))
+                .map(file -> new Source(file, found.between(file), condition(file, mixed)))
                 .toList();
+    }
+
+    private static Condition condition(String file, boolean besideOtherFormats) {
+        if (besideOtherFormats && isRtf(file)) {
+            return Condition.PRESS_EXPORT;
+        }
+        return isWord(file) ? Condition.NOT_EMPTY : Condition.NONE;
     }
 
     private static String advice(String skipped) {
@@ -101,8 +122,12 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                 .orElse("; other files must be passed by name, such as " + skipped);
     }
 
-    /** Returns whether a name is that of an RTF file. {@link Format} has no constant for them. */
-    public static boolean isRtf(String name) {
+    /** Returns whether a name is that of a Word or RTF file. */
+    public static boolean isWord(String name) {
+        return isRtf(name) || Format.of(name).equals(Optional.of(Format.DOCX));
+    }
+
+    private static boolean isRtf(String name) {
         return RTF.matcher(name).find();
     }
 
@@ -143,10 +168,28 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     /** Returns whether a file with this name is ignored in every format. */
     public static boolean isIgnored(String name) {
         return isIgnoredFolder(name)
-                || name.startsWith(OFFICE_LOCK_PREFIX)
+                || (name.startsWith(OFFICE_LOCK_PREFIX)
+                        && OFFICE_SUFFIX.matcher(name).find())
                 || NO_ARTICLES.contains(name)
                 || COMMIT_MARKER.matcher(name).matches()
                 || ABOUT_THE_FOLDER.matcher(name).matches();
+    }
+
+    /** Returns whether a file is the lock that Word keeps beside any open file. {@code ~$5bn deal.txt} may be an article. */
+    public static boolean isOfficeLock(String name, long size, Content content) {
+        if (!name.startsWith(OFFICE_LOCK_PREFIX) || size > MAX_LOCK_SIZE) {
+            return false;
+        }
+        try (InputStream in = content.open()) {
+            return size == 0 || new String(in.readNBytes(MAX_LOCK_SIZE), StandardCharsets.ISO_8859_1).contains("\0");
+        } catch (IOException e) {
+            return true; // Word does not let others open it
+        }
+    }
+
+    /** Opens a file. */
+    public interface Content {
+        InputStream open() throws IOException;
     }
 
     /** Returns whether a subfolder with this name is ignored. One named {@code SECURITY} or {@code NOTICE} holds articles. */
@@ -172,7 +215,8 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
         // A remaining link is broken, which is reported when it is opened.
         boolean readable = attributes.isRegularFile() || attributes.isSymbolicLink();
-        if (isIgnored(name(file))) {
+        if (isIgnored(name(file))
+                || (readable && isOfficeLock(name(file), attributes.size(), () -> Files.newInputStream(file)))) {
             ignore(file);
         } else {
             (readable && isWanted(name(file)) ? files : others).add(file);
