@@ -133,7 +133,7 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
     /** Returns the values of {@link #COLUMNS} for a record. */
     Object[] classify(Document.Text document) {
         CleanedArticle result = document.clean(cleaner);
-        return values(result, document.cleanedText(result), document.origin().page());
+        return values(result, document.cleanedText(result), document.origin().markup());
     }
 
     private Object[] values(CleanedArticle result, String cleaned, Optional<WebPage> page) {

@@ -98,7 +98,7 @@ public final class ArticleOutcomes {
     /** Notes a web page that loses many articles because it is read as one. Call it in input order. */
     public synchronized void checkPage(Document.Text text, CleanedArticle result) {
         Document.Origin origin = text.origin();
-        if (origin.page()
+        if (origin.markup()
                 .filter(page -> page.article().equals(result.original()) && page.losesArticles(result::isRemoved))
                 .isPresent()) {
             String file = InputFiles.shown(origin.file());

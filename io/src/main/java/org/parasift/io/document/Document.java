@@ -43,6 +43,9 @@ public sealed interface Document {
         Article article =
                 whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
         if (!article.paragraphs().isEmpty()) {
+            if (origin.isHtmlExport()) {
+                return new Text(id, article, origin.withExportedPage(id, text));
+            }
             return new Text(id, article, origin.page().isPresent() ? origin : origin.withPageIn(id, origin.value()));
         }
         List<String> remarks = new ArrayList<>();
@@ -181,7 +184,7 @@ public sealed interface Document {
         public ParagraphClassifier configure(ParagraphClassifier classifier) {
             Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : templateSiteSupplier();
             ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
-            return origin.page().map(own::forPage).orElse(own);
+            return origin.markup().map(own::forPage).orElse(own);
         }
 
         /**
@@ -325,7 +328,7 @@ public sealed interface Document {
      * @param json the record's JSON object, if it is one
      * @param rows the record's table rows, in file order
      * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
-     * @param page the markup and metadata, if the article is the text of a web page
+     * @param page the markup and metadata, if the article is the text of a web page or is from an HTML press export
      * @param structure the structure, if the article is the text of HTML that was read for Markdown
      */
     record Origin(
@@ -449,6 +452,27 @@ public sealed interface Document {
             return format != Format.XML && HtmlText.isPage(value)
                     ? withPage(HtmlText.parsePage(id, value, notice -> {}, true))
                     : with(page, HtmlText.outlineOfFragment(value, text));
+        }
+
+        /**
+         * Returns the page whose markup and metadata cleaning uses. Unlike {@link #page()}, it is empty for an article of a
+         * press export, whose page has only the article's paragraphs, title and date.
+         *
+         * @return the page, if the article is a web page
+         */
+        public Optional<WebPage> markup() {
+            return isHtmlExport() ? Optional.empty() : page;
+        }
+
+        /** A web page has no row, but each article of an export has one. */
+        private boolean isHtmlExport() {
+            return (format == Format.HTML || format == Format.MHTML) && rows.size() == 1;
+        }
+
+        private Origin withExportedPage(String id, String text) {
+            Optional<WebPage> exported = Optional.of(ExportedPage.of(id, text, rows.get(0)));
+            return new Origin(
+                    file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, exported, structure);
         }
 
         private Origin withPage(HtmlText.Parsed parsed) {

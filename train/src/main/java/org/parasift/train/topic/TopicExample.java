@@ -38,7 +38,7 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
 
     /** Converts a record that was read as for cleaning. */
     public static TopicExample of(Document.Text document, boolean onTopic) {
-        Optional<WebPage> page = document.origin().page();
+        Optional<WebPage> page = document.origin().markup();
         String title = document.title().isEmpty()
                 ? page.map(own -> own.metadata().title()).orElse("")
                 : document.title();

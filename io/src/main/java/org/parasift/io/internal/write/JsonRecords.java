@@ -23,7 +23,7 @@ public final class JsonRecords {
     /** Starts the result for a record, with the metadata that a web page declares. */
     public static JsonWriter ok(Document.Text document) {
         JsonWriter ours = new JsonWriter().put("id", document.id()).put("status", "ok");
-        document.origin().page().ifPresent(page -> page.metadata().fields().forEach(ours::put));
+        document.origin().markup().ifPresent(page -> page.metadata().fields().forEach(ours::put));
         return ours;
     }
 
