@@ -1,20 +1,25 @@
 package org.parasift.cli.output;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.io.Decompression;
 
 /**
  * The output files of a resumable run. {@code NAME.resume}, next to the first file, records the number of finished records and the
@@ -32,6 +37,10 @@ public final class OutputFiles implements AutoCloseable {
     /** The uncompressed bytes of all files after which compressed files start a new block. */
     private static final long BLOCK = 1 << 20;
 
+    /** More compressed bytes than a decompressor reads ahead of the text that it returns. */
+    private static final int MAX_FIRST_BLOCK = 16 << 20;
+
+    private final Set<Integer> checkedHeaders = new HashSet<>();
     private final List<AtomicFile> files = new ArrayList<>();
     private final List<RecordOutput> outputs = new ArrayList<>();
     private final Map<Integer, CompressedOutput> compressed = new TreeMap<>();
@@ -146,6 +155,35 @@ public final class OutputFiles implements AutoCloseable {
     /** Returns whether content was kept from an interrupted run. */
     public boolean isContinued(int file) {
         return base[file] > 0;
+    }
+
+    /**
+     * Throws unless the content kept from an interrupted run begins with this header line, which the rows to come
+     * follow. Another release may have read other columns from the same input. An empty header is not checked.
+     */
+    public void requireHeader(int file, String header) throws IOException {
+        if (header.isEmpty() || !isContinued(file) || !checkedHeaders.add(file)) {
+            return;
+        }
+        byte[] expected = header.getBytes(StandardCharsets.UTF_8);
+        String name = paths.get(file).toString();
+        InputStream head = new ByteArrayInputStream(files.get(file).head(expected.length + MAX_FIRST_BLOCK));
+        try (InputStream kept =
+                compressed.containsKey(file) ? Decompression.open(head, name, Integer.MAX_VALUE) : head) {
+            byte[] found = kept.readNBytes(expected.length);
+            if (!Arrays.equals(found, expected)) {
+                throw new InputException(
+                        name,
+                        0,
+                        "the interrupted run wrote the header " + quoteFirstLine(found),
+                        quoteFirstLine(expected) + "; omit --resume to start again");
+            }
+        }
+    }
+
+    private static String quoteFirstLine(byte[] text) {
+        return InputException.quote(
+                new String(text, StandardCharsets.UTF_8).lines().findFirst().orElse(""));
     }
 
     /** Records that all files contain the output of this many records. */

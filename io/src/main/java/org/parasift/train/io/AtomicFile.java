@@ -176,6 +176,18 @@ public final class AtomicFile implements AutoCloseable {
         return partial != null && partial.lineOpen();
     }
 
+    /** Returns up to {@code limit} bytes from the start of the new content, including any kept from an interrupted run. */
+    public byte[] head(int limit) throws IOException {
+        if (partial == null) {
+            return new byte[0];
+        }
+        // Closing a second channel would release the lock.
+        ByteBuffer head =
+                ByteBuffer.allocate((int) Math.min(limit, partial.channel().size()));
+        while (head.hasRemaining() && partial.channel().read(head, head.position()) >= 0) {}
+        return head.array();
+    }
+
     /** Forces the content to disk, and its name as well on {@link #complete}. Some systems report a full disk only then. */
     public void sync() throws IOException {
         if (partial != null) {

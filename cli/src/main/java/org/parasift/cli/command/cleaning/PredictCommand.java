@@ -130,8 +130,11 @@ public final class PredictCommand extends BaseCommand {
             }
 
             @Override
-            public void skip(Document document) {
+            public void skip(Document document) throws IOException {
                 rows.skip(document);
+                if (files != null) {
+                    files.requireHeader(0, rows.headerLine());
+                }
             }
 
             @Override

@@ -19,6 +19,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     private final RecordCleaner cleaning;
     private final CleanedRecords records;
     private final OutputFormat format;
+    private final @Nullable OutputFiles files;
     private final RecordOutput out;
     private final @Nullable RecordOutput spans;
     private final JoinedTexts joined;
@@ -41,6 +42,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
         this.cleaning = cleaning;
         this.records = records;
         this.format = format;
+        this.files = files;
         this.spans = spans;
         out = files == null ? standardOutput : files.out(0);
         joined =
@@ -83,6 +85,9 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     public void skip(Document document) throws IOException {
         joined.expect(document);
         records.skip(document, text -> text.clean(cleaning.cleaner()));
+        if (files != null) {
+            files.requireHeader(0, records.headerLine());
+        }
         cleaning.tally().add(document, CleanedRecord.SKIPPED);
     }
 

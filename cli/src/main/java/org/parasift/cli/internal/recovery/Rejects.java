@@ -34,6 +34,8 @@ public final class Rejects implements Closeable {
     private InputPermissions permissions = InputPermissions.OWNER;
     private @Nullable RejectsFolder folder;
     private @Nullable OriginalRecords records;
+    private @Nullable OutputFiles outputs;
+    private int outputIndex;
     private RecordOutput out = new RecordOutput(OutputStream.nullOutputStream(), "");
     private JsonArray array = new JsonArray(false, false);
 
@@ -62,6 +64,8 @@ public final class Rejects implements Closeable {
         if (isFolder || files == null) {
             folder = new RejectsFolder(path, csvSafe, permissions);
         } else {
+            outputs = files;
+            outputIndex = index;
             out = files.out(index);
             array = new JsonArray(named == OutputFormat.JSON, files.isContinued(index));
         }
@@ -89,6 +93,9 @@ public final class Rejects implements Closeable {
     public void skip(Document.Text text) throws IOException {
         if (folder == null) {
             records(text).next(text, false);
+            if (outputs != null) {
+                outputs.requireHeader(outputIndex, records(text).headerLine());
+            }
         } else {
             folder.skip(text);
         }

@@ -45,6 +45,35 @@ class PressExportTest {
     }
 
     @Test
+    void aTableOfMixedFormatsIsRestoredAsOneTable() throws IOException {
+        Path before = Files.writeString(root.resolve("a.txt"), "\uFEFFThe envoys met in Geneva.\nSign up now.\n");
+        Path after =
+                Files.write(root.resolve("b.txt"), "Les délégués sont partis.\n".getBytes(StandardCharsets.ISO_8859_1));
+        Path rows = Files.writeString(root.resolve("c.csv"), "text,id\nThe envoys left.,c1\n");
+        Path table = root.resolve("clean.csv");
+        Path log = root.resolve("removed.jsonl");
+        succeed("clean", before, DOWNLOADS, after, rows, "-o", table, "--removed", log, "--drop", "Sign up");
+
+        String restored = succeed("restore", table, "--removed", log).out();
+
+        assertThat(restored)
+                .startsWith(
+                        "id,text,title,source,date\na,\"The envoys met in Geneva.\nSign up now.\n\",,,\nFactiva.html:1,")
+                .contains("\nProQuestDocuments:1,\"")
+                .endsWith("\nb,\"Les délégués sont partis.\n\",,,\nc1,The envoys left.,,,\n");
+    }
+
+    @Test
+    void anRtfFileIsNeverReplaced() throws IOException {
+        String content = "{\\rtf1 The envoys met in Geneva.}";
+        Path file = Files.writeString(root.resolve("a.rtf"), content);
+        assertThat(Run.in(root, "", "clean", file, "-o", file).code()).isEqualTo(2);
+        succeed("clean", root, "--out-dir", root, "--any-topic");
+        assertThat(file).hasContent(content);
+        assertThat(root.resolve("a.rtf.txt")).exists();
+    }
+
+    @Test
     void onlyTheRejectedArticleIsSaved() {
         succeed("clean", DOWNLOADS.resolve("Factiva.html"), "--rejects", root + "/rejects/");
         assertThat(root.resolve("rejects").toFile().list()).containsExactly("Factiva.html_3.jsonl");

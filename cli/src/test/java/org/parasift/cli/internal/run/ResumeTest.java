@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.LinearModel;
 import org.parasift.cli.Run;
@@ -99,6 +100,27 @@ class ResumeTest {
         Run fresh = Run.in(root, records(), words("clean - --from jsonl --to text -o OUT", folder));
         assertThat(fresh.err()).contains("20 records");
         assertThat(folder.resolve("out.resume")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "clean - --from jsonl --to csv -o OUT, out",
+        "predict - --from jsonl --to csv -o OUT, out",
+        "clean - --from jsonl --to jsonl -o OUT --rejects REJECTS, rejects.csv"
+    })
+    void aTableWithAnotherHeaderIsNotContinued(String command, String table) throws IOException {
+        Object[] args = words(command.replace("REJECTS", folder.resolve(table).toString()) + " --resume", folder);
+        Run.interrupted(root, records(), 1000, args);
+        Path partial = folder.resolve(table + ".partial");
+        String earlier = Files.readString(partial).replaceFirst("id,text", "text,id");
+        Files.writeString(partial, earlier);
+
+        Run resumed = Run.in(root, records(), args);
+
+        assertThat(resumed.code()).isOne();
+        assertThat(resumed.err()).contains("the interrupted run wrote the header 'text,id", "omit --resume");
+        assertThat(partial).hasContent(earlier);
+        assertThat(folder.resolve(table)).doesNotExist();
     }
 
     /** The default record limit depends on the heap size. */

@@ -82,7 +82,7 @@ public final class CleanedRecords {
         String rest = text.cleanedText(result);
         if (!json && !file.isEmpty() && text.origin().structure().isPresent()) {
             rest = FrontMatter.before(
-                    rest, text.origin().page().map(WebPage::metadata).orElse(PageMetadata.NONE));
+                    rest, text.origin().markup().map(WebPage::metadata).orElse(PageMetadata.NONE));
         }
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String plain = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest + (lineEnded ? "" : "\n");
@@ -99,16 +99,24 @@ public final class CleanedRecords {
                     options.logged ? RemovedRecord.failed(failure, json) : "");
         }
         List<String> results = columns.stream().map(ResultColumn::errorCell).toList();
-        StringBuilder out = new StringBuilder(table.begin(failure, failure.rows()));
+        String head = table.begin(failure, failure.rows());
+        StringBuilder out = new StringBuilder(head);
         for (TableRow row : failure.rows()) {
             out.append(table.inOrder(row, table.line(row, results, failure.id())));
         }
         if (failure.rows().isEmpty()) {
             out.append(table.failed(failure.id(), FailedFields.cells(failure), results));
         }
+        if (!options.logged) {
+            return new Entry(out.toString(), "");
+        }
+        String log = RemovedRecord.failure(failure, true).put("written", out.length()) + "\n";
+        boolean hasBytes = failure.rows().stream().anyMatch(row -> !row.source().isEmpty());
         return new Entry(
                 out.toString(),
-                options.logged ? RemovedRecord.failure(failure, true).put("written", out.length()) + "\n" : "");
+                hasBytes && table.isRestoredAsTable()
+                        ? RemovedRecord.withSource(log, originalRows(table, head, failure.rows(), failure.id()))
+                        : log);
     }
 
     /** Reserves table columns for the fields of a record that will be formatted later. */
@@ -132,6 +140,11 @@ public final class CleanedRecords {
             table.begin(document, rows);
             rows.forEach(row -> table.inOrder(row, ""));
         }
+    }
+
+    /** Returns the header line of a table once a record has determined it, and otherwise an empty string. */
+    public String headerLine() {
+        return table == null ? "" : table.headerLine();
     }
 
     /** Formats the end of the input: the header of a table without rows, and the text after the last record. */
@@ -166,19 +179,14 @@ public final class CleanedRecords {
         if (!options.logged) {
             return new Entry(out.toString(), "");
         }
-        String encoding = text.origin().encoding();
+        boolean converted = into.isRestoredAsTable();
+        String encoding = converted ? "" : text.origin().encoding();
         JsonWriter log = RemovedRecord.spans(text, result.removed(), rest.length(), file, encoding)
                 .put("written", out.length());
         if (omits(result)) {
             log.putJson("omitted", "true");
         }
-        // A table that was not text, such as a workbook, is restored in the output format.
-        boolean converted =
-                !text.origin().rows().isEmpty() && rows.get(0).source().isEmpty();
-        byte[] source = converted
-                ? ((head.isEmpty() ? "" : into.plainHeader()) + into.plainLines(rows, where))
-                        .getBytes(StandardCharsets.UTF_8)
-                : RemovedRecord.source(text);
+        byte[] source = converted ? originalRows(into, head, rows, where) : RemovedRecord.source(text);
         int start = head.length() + into.textOffset(rows.get(0));
         String cell = CleanedTable.quote(rest, into.separator());
         String written = out.toString();
@@ -188,13 +196,14 @@ public final class CleanedRecords {
         // Usually the spans are enough to rebuild the row. Otherwise the log holds its bytes.
         boolean rebuilds = written.startsWith(cell, start)
                 && end <= resultsStart
+                && !(converted && text.origin().byteOrderMark())
                 && Arrays.equals(
                         source,
                         (written.substring(0, start)
                                         + CleanedTable.quote(text.article().text(), into.separator())
                                         + written.substring(end, resultsStart)
                                         + written.substring(resultsEnd))
-                                .getBytes(RemovedRecord.charset(text)));
+                                .getBytes(converted ? StandardCharsets.UTF_8 : RemovedRecord.charset(text)));
         if (rebuilds) {
             log.putJson("cell", List.of(start, end).toString()).put("separator", String.valueOf(into.separator()));
             if (resultsStart < resultsEnd) {
@@ -204,6 +213,12 @@ public final class CleanedRecords {
             log.put("source", Base64.getEncoder().encodeToString(source));
         }
         return new Entry(written, log + "\n");
+    }
+
+    /** Formats rows with their original values, after the header if {@code head} shows that they are the first. */
+    private static byte[] originalRows(CleanedTable into, String head, List<TableRow> rows, String where) {
+        return ((head.isEmpty() ? "" : into.plainHeader()) + into.plainLines(rows, where))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the text cell of a row that holds one paragraph, or null if it is unchanged. A blank row has the index -1. */

@@ -39,6 +39,7 @@ final class CleanedTable {
 
     private final boolean safe;
     private TableRow.@Nullable Header header;
+    private String headerLine = "";
     private List<String> keys = List.of();
     private char separator = ',';
 
@@ -55,6 +56,9 @@ final class CleanedTable {
     private final NavigableMap<Long, String> waiting = new TreeMap<>();
 
     private long next;
+
+    /** Whether any record has a row but no bytes of its own, as those of a workbook or an HTML export do. */
+    private boolean hasConverted;
 
     /** The placeholder rows that wait for the header. */
     private final List<Supplier<String>> earlyPlaceholders = new ArrayList<>();
@@ -92,6 +96,7 @@ final class CleanedTable {
 
     /** Reserves columns for the fields of a record that will be written later. */
     void expect(Document document) {
+        hasConverted |= isConverted(document);
         // The paragraph rows of a JSON file need not all have the same members.
         rows(document).stream().map(TableRow::header).distinct().forEach(columns -> {
             List<String> own = columns.keys();
@@ -104,6 +109,20 @@ final class CleanedTable {
                 }
             }
         });
+    }
+
+    private static boolean isConverted(Document document) {
+        return document instanceof Document.Text text
+                && !text.origin().rows().isEmpty()
+                && text.origin().rows().get(0).source().isEmpty();
+    }
+
+    /**
+     * Returns whether the records are restored as rows of this table. Some can be restored in no other form, and the
+     * original bytes of others between them would make the table malformed.
+     */
+    boolean isRestoredAsTable() {
+        return hasConverted;
     }
 
     /** Returns the lines that can be written now that this row is done, so that interleaved articles keep their order. */
@@ -138,6 +157,7 @@ final class CleanedTable {
 
     /** Returns the header line if these are the first rows, and otherwise an empty string. */
     String begin(Document document, List<TableRow> rows) {
+        hasConverted |= isConverted(document);
         boolean fromTsv =
                 document instanceof Document.Text text && text.origin().format() == Format.TSV;
         return rows.isEmpty() ? "" : begin(rows.get(0).header(), fromTsv);
@@ -164,8 +184,14 @@ final class CleanedTable {
         numbered = first.isAbsent() && names.stream().allMatch(name -> name.matches("[0-9]+"));
         StringBuilder lines = new StringBuilder(first.byteOrderMark());
         lines.append(numbered && resultNames.isEmpty() ? "" : format(names, resultNames));
+        headerLine = lines.toString();
         earlyPlaceholders.forEach(row -> lines.append(row.get()));
         return lines.toString();
+    }
+
+    /** Returns the header line as it is written, or an empty string if there is none so far. */
+    String headerLine() {
+        return headerLine;
     }
 
     /** Returns the header line without result columns or escapes. */

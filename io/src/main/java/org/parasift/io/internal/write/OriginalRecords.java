@@ -65,6 +65,11 @@ public final class OriginalRecords {
         return format != OutputFormat.TEXT ? JsonRecords.original(text) : plain.endsWith("\n") ? plain : plain + "\n";
     }
 
+    /** Returns the header line of a table once a record has determined it, and otherwise an empty string. */
+    public String headerLine() {
+        return table == null ? "" : table.headerLine();
+    }
+
     private static String rows(CleanedTable table, Document.Text text, boolean selected) {
         List<TableRow> rows = CleanedTable.rows(text);
         String header = table.begin(text, rows);

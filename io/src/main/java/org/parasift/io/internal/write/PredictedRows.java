@@ -113,6 +113,11 @@ public final class PredictedRows {
         }
     }
 
+    /** Returns the header line of a table once a record has determined it, and otherwise an empty string. */
+    public String headerLine() {
+        return table == null ? "" : table.headerLine();
+    }
+
     /** Formats the end of the input, which is the header if the table has none yet. */
     public String end(Optional<TableRow.Header> header) {
         if (table == null) {
