@@ -354,7 +354,7 @@ public final class CleanCommand extends ArticleCommand {
                 RecoveryFiles recovery = recoveryFiles(rejected);
                 withOutputFiles(recovery.paths(), this::describeRun, files -> {
                     failOnClosedPipe(files, recovery);
-                    into.recall(resume, anyway, files, !recovery.isEmpty());
+                    into.recall(resume, anyway, files, !recovery.isEmpty(), input.readOptions());
                     recovery.open(files);
                     prepareTemplates(readings, Optional.of(checkpoint));
                     fillFolder(readings, files, recovery.spans(files), into, command);

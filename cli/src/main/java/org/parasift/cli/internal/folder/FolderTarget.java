@@ -2,9 +2,7 @@ package org.parasift.cli.internal.folder;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +11,7 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -85,8 +84,14 @@ public final class FolderTarget implements Closeable {
      * @param anyway whether to keep such files instead
      * @param checkpointed the log and the rejects file, or null if there are none
      * @param writesOthers whether the run has a log or rejects, to which an existing file has contributed nothing
+     * @param options how the input is read
      */
-    public void recall(boolean resume, boolean anyway, @Nullable OutputFiles checkpointed, boolean writesOthers)
+    public void recall(
+            boolean resume,
+            boolean anyway,
+            @Nullable OutputFiles checkpointed,
+            boolean writesOthers,
+            ReadOptions options)
             throws IOException {
         resumesByFile = resume && checkpointed == null;
         keepsFiles = resume && !writesOthers;
@@ -104,36 +109,21 @@ public final class FolderTarget implements Closeable {
             settings.adopt();
         } else if (!replacesInput) {
             // A run in place starts again instead, because the settings may be those of the run that wrote its input.
-            refuseOtherRun(differs);
+            refuseOtherRun(differs, options);
         }
     }
 
-    private void refuseOtherRun(boolean differs) throws IOException {
+    private void refuseOtherRun(boolean differs, ReadOptions options) throws IOException {
         String choices = "--anyway to keep its files, or omit --resume to write them again";
         if (differs) {
             String found = "left by a run with other inputs, options or model";
             String expected = "the same command and model, " + (keepsFiles ? choices : "or omit --resume");
             throw new InputException(path.toString(), 0, found, expected);
         }
-        if (settings.isUnrecorded() && mayHaveResults(path)) {
+        if (settings.isUnrecorded() && new UnrecordedResults(suffix, inputs).existIn(path, files, options)) {
             String found = "no record of the model and options that its files were written with";
             throw new InputException(path.toString(), 0, found, choices);
         }
-    }
-
-    /** Returns whether a folder or its subfolders have a file with the suffix of the results, other than the inputs. */
-    private boolean mayHaveResults(Path folder) throws IOException {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "[!.]*")) {
-            for (Path entry : entries) {
-                boolean found = Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
-                        ? Files.isReadable(entry) && !isAmongInputs(entry) && mayHaveResults(entry)
-                        : entry.toString().endsWith(suffix) && !isAmongInputs(entry);
-                if (found) {
-                    return true;
-                }
-            }
-        }
-        return false;
     }
 
     private boolean isAmongInputs(Path file) {

@@ -148,6 +148,25 @@ class FolderResumeTest {
     }
 
     @Test
+    void filesThatAreNamedAfterNoRecordAreNoEarlierRun() throws IOException {
+        Files.createDirectory(root.resolve("out"));
+        write("out/README.txt", KEPT);
+        write("out/notes.txt", KEPT);
+        clean("--resume").succeeded();
+        assertThat(root.resolve("out/a.txt")).hasContent(Samples.TALKS);
+        assertThat(root.resolve("out/notes.txt")).hasContent(KEPT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Readme.txt, 0", "notes.txt, 1"})
+    void withAPipeOnlyDocumentationIsNoEarlierRun(String name, int code) throws IOException {
+        Files.createDirectory(root.resolve("out"));
+        write("out/" + name, KEPT);
+        Run run = Run.in(root, Samples.TALKS, "clean", "-", "--out-dir", root.resolve("out"), "--resume");
+        assertThat(run.code()).isEqualTo(code);
+    }
+
+    @Test
     void filesWithOtherSettingsAreKeptOnRequest() throws IOException {
         clean("").succeeded();
         write("out/a.txt", KEPT);

@@ -1,0 +1,81 @@
+package org.parasift.cli.internal.folder;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.output.OutputFolder;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+
+/** Distinguishes the results of an earlier run from other files, in an output folder that has no record of a run. */
+final class UnrecordedResults {
+    private final String suffix;
+    private final List<String> inputs;
+
+    /** The names of the files that may be results, without their subfolders. */
+    private final Set<String> names = new HashSet<>();
+
+    UnrecordedResults(String suffix, List<String> inputs) {
+        this.suffix = suffix;
+        this.inputs = inputs;
+    }
+
+    /**
+     * Returns whether a folder or its subfolders have a file that is named after a record of the input. A pipe cannot be
+     * read in advance, so then every file with the suffix of the results counts, unless it is named as documentation.
+     */
+    boolean existIn(Path folder, OutputFolder files, ReadOptions options) throws IOException {
+        collect(folder);
+        if (names.isEmpty() || !inputs.stream().allMatch(UnrecordedResults::isRereadable)) {
+            return names.stream().anyMatch(name -> !isDocumentation(name));
+        }
+        try (Documents documents = Documents.open(inputs, options, InputStream.nullInputStream())) {
+            while (documents.hasNext()) {
+                if (documents.next() instanceof Document.Text text) {
+                    String name = files.name(text);
+                    if (names.contains(name.substring(name.lastIndexOf('/') + 1))) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private void collect(Path folder) throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "[!.]*")) {
+            for (Path entry : entries) {
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    if (Files.isReadable(entry) && !isInput(entry)) {
+                        collect(entry);
+                    }
+                } else if (entry.toString().endsWith(suffix) && !isInput(entry)) {
+                    names.add(String.valueOf(entry.getFileName()));
+                }
+            }
+        }
+    }
+
+    private boolean isInput(Path file) {
+        return inputs.stream().anyMatch(input -> OverwriteGuard.same(file, Path.of(input)));
+    }
+
+    private static boolean isRereadable(String input) {
+        Path path = Path.of(input);
+        return !input.equals(Documents.STANDARD_INPUT) && (Files.isRegularFile(path) || Files.isDirectory(path));
+    }
+
+    private static boolean isDocumentation(String name) {
+        return Documents.isIgnored(Format.withoutSuffix(name).toUpperCase(Locale.ROOT));
+    }
+}
