@@ -20,6 +20,7 @@ import org.parasift.classify.DuplicateFinder;
  */
 final class Duplicates {
     private static final int WORDS = 60;
+    private static final int SERIES = 365;
     private static final int ROUNDS = 3;
 
     private final List<String> vocabulary;
@@ -55,6 +56,21 @@ final class Duplicates {
             }
             System.out.printf("similarity 0.%d: %,d of %,d marked%n", percent, marked, articles);
         }
+        series();
+    }
+
+    /** Any two texts of a series share 60 of their 70 5-grams, so their similarity is 0.75. */
+    private void series() {
+        int count = Math.max(1, articles / SERIES);
+        int marked = 0;
+        for (int series = 0; series < count; series++) {
+            DuplicateFinder<Integer> finder = new DuplicateFinder<>();
+            for (int i = 0; i < SERIES; i++) {
+                String text = words(-1 - series, WORDS + 4) + " " + words(series * SERIES + i, WORDS / 6);
+                marked += finder.add(i, text).isPresent() ? 1 : 0;
+            }
+        }
+        System.out.printf("series of %d, similarity 0.75: %,d of %,d marked%n", SERIES, marked, count * SERIES);
     }
 
     private void index() {

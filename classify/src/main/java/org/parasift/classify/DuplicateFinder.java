@@ -15,9 +15,9 @@ import org.parasift.classify.internal.duplicate.MinHash;
  * }
  * }</pre>
  *
- * <p>Two texts match if their word 5-grams have a Jaccard similarity of about 0.8 or more. Case and punctuation are
- * ignored, and in scripts without spaces a character counts as a word. A text with fewer than 10 words or 30 letters
- * matches nothing.
+ * <p>Two texts match if their word 5-grams have a Jaccard similarity of about 0.8 or more. Case, punctuation and
+ * markup are ignored, and in scripts without spaces a character counts as a word. A text with fewer than 10 words or 30
+ * letters matches nothing.
  *
  * <p>The results depend only on the texts and their order. A finder keeps the id and about 400 bytes for each distinct
  * text, whatever its length. Not thread-safe.

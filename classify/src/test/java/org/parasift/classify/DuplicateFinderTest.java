@@ -65,6 +65,19 @@ class DuplicateFinderTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "The U.S. envoy won't meet the U.N.'s team of 1,200 at 9 a.m. on Monday in Lima",
+                "The US envoy won&#8217;t meet the UN&amp;rsquo;s team of&nbsp;1200 at 9 am on Monday in Lima",
+                "The [US](https://a.example/us) envoy won't meet the **UN**'s team of 1200 at 9 am on Monday in Lima",
+                "The US <a href='/envoy'>envoy</a> won't meet the UN's <em>team</em> of 1200 at 9 am on Monday in Lima"
+            })
+    void markupAndAbbreviationsDoNotHideACopy(String copy) {
+        finder.add(0, "The US envoy won't meet the UN's team of 1200 at 9 am on Monday in Lima");
+        assertThat(finder.add(1, copy)).contains(0);
+    }
+
+    @ParameterizedTest
     @CsvSource({"一, 500", "ぁ, 80", "ก, 46", "ក, 33"})
     void scriptsWithoutSpacesAreComparedByCharacter(char first, int letters) {
         String text = new SplittableRandom(1)

@@ -42,7 +42,8 @@ public final class MinHash {
     public static Optional<MinHash> of(String text) {
         Tokens words = WORDS.get();
         words.clear();
-        Tokenizer.standard().tokenize(text, 0, text.length(), words);
+        String compared = ComparedText.of(text);
+        Tokenizer.standard().tokenize(compared, 0, compared.length(), words);
         if (isTooShort(words)) {
             return Optional.empty();
         }
