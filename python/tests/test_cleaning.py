@@ -235,3 +235,15 @@ def test_the_examples_of_the_guide_run(tmp_path, monkeypatch):
     assert names["articles"]["clean"].map(lines).tolist() == [lines(TALKS), lines(FOOTBALL)]
     assert names["classifier"].predict([FOOTBALL]).tolist() == ["sport"]
     assert [len(pandas.read_json(next((tmp_path / to).iterdir()), lines=True)) for to in ("clean", "dropped")] == [1, 1]
+
+
+@pytest.mark.parametrize("count", [1, 64, 200, 300])
+def test_the_texts_before_a_failure_of_their_source_are_cleaned(count):
+    def texts():
+        yield from [TALKS] * count
+        raise EOFError("the download was cut off")
+
+    results = parasift.clean_many(texts())
+    assert len(list(itertools.islice(results, count))) == count
+    with pytest.raises(EOFError, match="cut off"):
+        next(results)

@@ -64,13 +64,17 @@ def count(texts: Iterable[object]) -> int:
 def answers(process: Process, rows: Iterator[Row], encode: Callable[..., bytes], total: int) -> Iterator[Answer]:
     """Encodes each row as a request and yields its answer. The caller's iterator may use the same process.
 
-    The total is the number of rows, or 0 if it is unknown.
+    The total is the number of rows, or 0 if it is unknown. If the rows raise an exception, it follows
+    the answers to all rows before it, which the caller may be unable to read again.
     """
     positions = itertools.count()
-    for batch, sent in _send_ahead(process, _batches(rows, encode), total):
+    failures: list[Exception] = []
+    for batch, sent in _send_ahead(process, _batches(rows, encode, failures.append), total):
         lines = iter(_receive(process, sent))
         for text, request in batch:
             yield Answer(next(positions), text, next(lines) if isinstance(request, bytes) else request)
+    if failures:
+        raise failures.pop()
 
 
 def exchange(process: Process, requests: Sequence[bytes]) -> list[bytes]:
@@ -87,11 +91,7 @@ def _send_ahead(process: Process, batches: Iterator[Batch], total: int) -> Itera
     del first
     while sent:
         yield sent.popleft()
-        try:
-            batch = next(batches, None)
-        except Exception:
-            yield from sent  # the caller's iterator failed after these
-            raise
+        batch = next(batches, None)
         if batch is not None:
             sent.append((batch, process.send(_requests(batch))))
 
@@ -133,18 +133,26 @@ def _extend(rows: Iterator[Row], values: Iterator[object], name: str) -> Iterato
         raise ValueError(f"there are more {name} than texts")
 
 
-def _batches(rows: Iterator[Row], encode: Callable[..., bytes]) -> Iterator[Batch]:
+def _batches(rows: Iterator[Row], encode: Callable[..., bytes], fail: Callable[[Exception], None]) -> Iterator[Batch]:
+    """Groups the requests. An exception is passed to fail, and the rows before it form the last batch."""
     batch: Batch = []
     size = 0
-    for row in rows:
-        try:
-            request = encode(*row)
-            size += len(request)
+    try:
+        for row in rows:
+            request = _request(row, encode)
+            size += len(request) if isinstance(request, bytes) else 0
             batch.append((row[0], request))
-        except RecordError as error:
-            batch.append((row[0], error))
-        if _is_full(len(batch), size):
-            yield batch
-            batch, size = [], 0
+            if _is_full(len(batch), size):
+                yield batch
+                batch, size = [], 0
+    except Exception as error:
+        fail(error)
     if batch:
         yield batch
+
+
+def _request(row: Row, encode: Callable[..., bytes]) -> bytes | RecordError:
+    try:
+        return encode(*row)
+    except RecordError as error:
+        return error
