@@ -160,6 +160,7 @@ final class RtfFile extends RtfListenerAdaptor {
         } else if (fallbackLeft > 0 && !character(command).isEmpty()) {
             fallbackLeft--;
         } else {
+            fallbackLeft = 0; // A writer that omits the fallback must not cost the next paragraph its start.
             group.apply(command, parameter, hasParameter);
             configureFonts(command, parameter);
             addContent(command);
