@@ -13,7 +13,7 @@ final class ComparedText {
 
     private ComparedText() {}
 
-    /** For example, {@code the [U.S.](/us) won&#8217;t pay 1,000} becomes {@code the US won’t pay 1000}. */
+    /** For example, {@code the [U.S.](/us) will pay 1,000} becomes {@code the US will pay 1000}. */
     static String of(String text) {
         String visible = withoutMarkdown(text);
         String untagged =
