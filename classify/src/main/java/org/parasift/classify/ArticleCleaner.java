@@ -99,11 +99,15 @@ public final class ArticleCleaner {
      * @return the cleaned text, the removed spans and the outcome
      */
     public CleanedArticle clean(Article article) {
-        boolean rescued = exempt.test(article, classifier.settings().title());
+        Article body = classifier.body(article);
+        boolean rescued = exempt.test(body, classifier.settings().title());
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
-        ArticleAnalysis analysis = own.analyze(article, wholeLines);
-        Predictions predictions =
-                Predictions.of(analysis, article, rules, own.model().policy().dropLabel());
+        ArticleAnalysis analysis = own.analyze(body, wholeLines);
+        Predictions ofBody =
+                Predictions.of(analysis, body, rules, own.model().policy().dropLabel());
+        Predictions predictions = own.export(article)
+                .map(text -> text.predictions(ofBody, own.model(), !wholeLines))
+                .orElse(ofBody);
         return new CleanedArticle(article, own, analysis, predictions, keepAtLeast, rescued);
     }
 

@@ -59,7 +59,7 @@ public final class CleanedArticle {
         this.segmentsByParagraph = predictions.segmentsByParagraph();
         this.verdicts = predictions.paragraphs().stream().map(Entry::verdict).toList();
         this.segments = predictions.segments().stream().map(Entry::verdict).toList();
-        this.outcome = Outcome.of(segments, keepAtLeast);
+        this.outcome = predictions.outcome(keepAtLeast);
         for (ParagraphCuts.Span span : ParagraphCuts.spans(original, this::isRemoved)) {
             cuts.add(new Cut(span, predictions.paragraphs().get(span.paragraph().index())));
         }
@@ -225,7 +225,7 @@ public final class CleanedArticle {
      * Returns the phrase rule that decided a paragraph.
      *
      * @param paragraph the zero-based paragraph index
-     * @return the rule, such as {@code phrase: sign up}, or empty if the model decided
+     * @return the rule, such as {@code phrase: sign up} or {@code field of a press export}, or empty if the model decided
      */
     public Optional<String> rule(int paragraph) {
         return Optional.of(predictions.paragraphs().get(paragraph).rule()).filter(rule -> !rule.isEmpty());
@@ -239,7 +239,8 @@ public final class CleanedArticle {
      */
     public Optional<Template> template(int paragraph) {
         return verdicts.get(paragraph).basis() == Basis.TEMPLATE
-                ? analysis.paragraphs().template(paragraph)
+                ? analysis.paragraphs()
+                        .template(predictions.paragraphs().get(paragraph).index())
                 : Optional.empty();
     }
 

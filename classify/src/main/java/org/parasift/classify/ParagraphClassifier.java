@@ -58,6 +58,9 @@ public final class ParagraphClassifier {
     /** Supplies the site, which a model that is set later may need. */
     private final Supplier<String> site;
 
+    /** The article of a text export that was configured, if any. */
+    private final @Nullable ExportedText export;
+
     /** The markup model's scores for {@code markup.page}, computed on first use. */
     private volatile @Nullable ScoredPage scoredPage;
 
@@ -70,7 +73,13 @@ public final class ParagraphClassifier {
     }
 
     private ParagraphClassifier(
-            Model model, Analyzers analyzers, ArticleSettings settings, Markup markup, Supplier<String> site) {
+            Model model,
+            Analyzers analyzers,
+            ArticleSettings settings,
+            Markup markup,
+            Supplier<String> site,
+            @Nullable ExportedText export) {
+        this.export = export;
         this.site = site;
         this.model = model;
         this.analyzers = analyzers;
@@ -120,7 +129,7 @@ public final class ParagraphClassifier {
         ModelOptions options = model.options();
         Markup markup =
                 options.usesMarkup() ? new Markup(() -> MarkupModel.builtInFor(options), false, null) : Markup.NONE;
-        return new ParagraphClassifier(model, analyzers, ArticleSettings.DEFAULT, markup, () -> "");
+        return new ParagraphClassifier(model, analyzers, ArticleSettings.DEFAULT, markup, () -> "", null);
     }
 
     /** {@return the text model, which also supplies the thresholds and the topic filter for web pages} */
@@ -166,6 +175,19 @@ public final class ParagraphClassifier {
     }
 
     /**
+     * Marks the body of an article in a database's text export. The model reads only the body. The rest of the article, such
+     * as its header and index fields, is always dropped. A model without a label to drop reads the whole article.
+     *
+     * @param article the article
+     * @param body the paragraphs of its body, in order; a range may start after a label, such as {@code Full text:}
+     * @return a classifier for that article
+     * @throws IllegalArgumentException if a range is out of order, or does not end with the paragraph of its index
+     */
+    public ParagraphClassifier forExport(Article article, List<Paragraph> body) {
+        return withExport(new ExportedText(article, body));
+    }
+
+    /**
      * Selects the site whose {@linkplain #withTemplates templates} apply. This is cheap enough to call for each article.
      *
      * @param name supplies the site's name or the article's URL, or an empty string if it is unknown; called only if the model needs it
@@ -177,7 +199,7 @@ public final class ParagraphClassifier {
             ArticleSite names = ArticleSite.of(name);
             own = model.templates().isEmpty() ? own.withSite(names.get()) : own.withTemplateSite(names);
         }
-        return new ParagraphClassifier(model, analyzers, own, markup, name);
+        return new ParagraphClassifier(model, analyzers, own, markup, name, export);
     }
 
     /**
@@ -234,7 +256,7 @@ public final class ParagraphClassifier {
 
     /** Returns a classifier with the same settings and another model. */
     ParagraphClassifier with(Model other) {
-        return of(other).with(settings).with(markup).forSite(site);
+        return of(other).with(settings).with(markup).withExport(export).forSite(site);
     }
 
     ArticleSettings settings() {
@@ -242,11 +264,25 @@ public final class ParagraphClassifier {
     }
 
     private ParagraphClassifier with(ArticleSettings other) {
-        return new ParagraphClassifier(model, analyzers, other, markup, site);
+        return new ParagraphClassifier(model, analyzers, other, markup, site, export);
     }
 
     private ParagraphClassifier with(Markup other) {
-        return new ParagraphClassifier(model, analyzers, settings, other, site);
+        return new ParagraphClassifier(model, analyzers, settings, other, site, export);
+    }
+
+    private ParagraphClassifier withExport(@Nullable ExportedText other) {
+        return new ParagraphClassifier(model, analyzers, settings, markup, site, other);
+    }
+
+    /** Returns the body and fields of an article, if it is the configured export. */
+    Optional<ExportedText> export(Article article) {
+        return export != null && export.appliesTo(article, model) ? Optional.of(export) : Optional.empty();
+    }
+
+    /** Returns the part of an article that the model reads. */
+    Article body(Article article) {
+        return export(article).map(ExportedText::body).orElse(article);
     }
 
     /**
@@ -284,7 +320,7 @@ public final class ParagraphClassifier {
     public String language(Article article) {
         return model.pipeline().languageDetector().isEmpty()
                 ? LanguageDetector.UNKNOWN
-                : analyzers.use(analyzer -> table(analyzer, article).language());
+                : analyzers.use(analyzer -> table(analyzer, body(article)).language());
     }
 
     /**
@@ -308,14 +344,16 @@ public final class ParagraphClassifier {
      * @return one prediction per paragraph, in order
      */
     public List<Verdict> classify(Article article) {
-        return analyzers.use(analyzer -> {
-            UnitTable table = newTable(analyzer, article);
-            List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
-            for (Paragraph paragraph : article.paragraphs()) {
+        Article body = body(article);
+        List<Verdict> ofBody = analyzers.use(analyzer -> {
+            UnitTable table = newTable(analyzer, body);
+            List<Verdict> verdicts = new ArrayList<>(body.paragraphs().size());
+            for (Paragraph paragraph : body.paragraphs()) {
                 verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
             }
             return verdicts;
         });
+        return export(article).map(text -> text.verdicts(ofBody, model, false)).orElse(ofBody);
     }
 
     /**
@@ -328,9 +366,10 @@ public final class ParagraphClassifier {
      *     segment, and the index of the paragraph that contains it
      */
     public List<Verdict> classifySegments(Article article) {
-        return analyzers.use(analyzer -> segments(analyzer, article).stream()
+        List<Verdict> ofBody = analyzers.use(analyzer -> segments(analyzer, body(article)).stream()
                 .map(segment -> verdict(segment.unit(), segment.range()))
                 .toList());
+        return export(article).map(text -> text.verdicts(ofBody, model, true)).orElse(ofBody);
     }
 
     /**
@@ -340,9 +379,12 @@ public final class ParagraphClassifier {
      * @return one explanation per segment, in text order
      */
     public List<Explanation> explainSegments(Article article) {
-        return analyzers.use(analyzer -> segments(analyzer, article).stream()
+        List<Explanation> ofBody = analyzers.use(analyzer -> segments(analyzer, body(article)).stream()
                 .map(segment -> segment.unit().prediction.explain(verdict(segment.unit(), segment.range())))
                 .toList());
+        return export(article)
+                .map(text -> text.explanations(ofBody, model, true))
+                .orElse(ofBody);
     }
 
     /**
@@ -392,6 +434,9 @@ public final class ParagraphClassifier {
      * @return the prediction and the contributions to its score
      */
     public Explanation explain(Article article, int paragraph) {
+        if (export(article).isPresent()) {
+            return explain(article).get(paragraph);
+        }
         return analyzers.use(analyzer ->
                 explanation(table(analyzer, article), article.paragraphs().get(paragraph)));
     }
@@ -403,12 +448,16 @@ public final class ParagraphClassifier {
      * @return one explanation per paragraph, in order
      */
     public List<Explanation> explain(Article article) {
-        return analyzers.use(analyzer -> {
-            UnitTable table = table(analyzer, article);
-            return article.paragraphs().stream()
+        Article body = body(article);
+        List<Explanation> ofBody = analyzers.use(analyzer -> {
+            UnitTable table = table(analyzer, body);
+            return body.paragraphs().stream()
                     .map(paragraph -> explanation(table, paragraph))
                     .toList();
         });
+        return export(article)
+                .map(text -> text.explanations(ofBody, model, false))
+                .orElse(ofBody);
     }
 
     /** {@return a new session, which classifies text on one thread without allocating} */
@@ -453,9 +502,13 @@ public final class ParagraphClassifier {
     }
 
     private String reasonInScores(Analyzer analyzer, Article article, Dropped dropped) {
+        int line = dropped.verdict.paragraph().index();
+        int bodyLine = export(article).map(text -> text.bodyLine(line)).orElse(line);
         Unit unit = dropped.segment.isPresent()
-                ? segments(analyzer, article).get(dropped.segment.getAsInt()).unit()
-                : table(analyzer, article).ofLine(dropped.verdict.paragraph().index());
+                ? segments(analyzer, body(article))
+                        .get(dropped.segment.getAsInt())
+                        .unit()
+                : table(analyzer, body(article)).ofLine(bodyLine);
         return RemovalReasons.of(
                 dropped.verdict, unit.prediction, model.policy().dropLabel());
     }
@@ -491,7 +544,7 @@ public final class ParagraphClassifier {
     }
 
     private ArticleTopic articleTopic(Analyzer analyzer, Article article) {
-        return analyzer.topic(table(analyzer, article));
+        return analyzer.topic(table(analyzer, body(article)));
     }
 
     private static Explanation explanation(UnitTable table, Paragraph paragraph) {

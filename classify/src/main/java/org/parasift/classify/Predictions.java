@@ -23,8 +23,8 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
     /**
      * A final prediction.
      *
-     * @param index its position among the classifier's own predictions
-     * @param rule the phrase rule that decided it, or an empty string
+     * @param index its position among the classifier's own predictions, or -1 for a field of an export
+     * @param rule the phrase rule that decided it, the reason for dropping a field, or an empty string
      */
     record Entry(int index, Verdict verdict, String rule) {
         boolean isDropped() {
@@ -63,6 +63,15 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
             entries.add(new Entry(entries.size(), verdict, ""));
         }
         return entries;
+    }
+
+    /** Returns the outcome. The fields of an export count only if there is nothing else. */
+    Outcome outcome(double keepAtLeast) {
+        List<Verdict> scored = segments.stream()
+                .filter(entry -> entry.index >= 0)
+                .map(Entry::verdict)
+                .toList();
+        return scored.isEmpty() && !segments.isEmpty() ? Outcome.EMPTIED : Outcome.of(scored, keepAtLeast);
     }
 
     /** Returns the segments of each paragraph. */

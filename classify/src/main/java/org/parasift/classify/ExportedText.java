@@ -1,0 +1,185 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.parasift.classify.Predictions.Entry;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
+
+/**
+ * An article of a text export, whose body lies between the fields of a database. Only the body is analyzed. This class
+ * moves its results back to their places in the article, and drops the fields around them. Immutable.
+ */
+final class ExportedText {
+    /** The reason for the removal of a field. */
+    static final String REASON = "field of a press export";
+
+    /** The score in the explanation of a field, which no model has scored. */
+    private static final double CERTAIN = 20;
+
+    private final Article whole;
+    private final List<Paragraph> ranges;
+    private final Article body;
+
+    /** The index in the body of each line of the article, or -1 for a field. */
+    private final int[] bodyLines;
+
+    /** Creates a text whose body has the given ranges; see {@link ParagraphClassifier#forExport}. */
+    ExportedText(Article whole, List<Paragraph> ranges) {
+        this.whole = whole;
+        this.ranges = List.copyOf(ranges);
+        this.bodyLines = new int[whole.paragraphs().size()];
+        Arrays.fill(bodyLines, -1);
+        int previous = -1;
+        for (int i = 0; i < ranges.size(); i++) {
+            Paragraph range = ranges.get(i);
+            if (range.index() <= previous || !endsItsLine(range)) {
+                throw new IllegalArgumentException(
+                        "article " + whole.id() + ": " + range + " (expected the ends of paragraphs, in order)");
+            }
+            previous = range.index();
+            bodyLines[previous] = i;
+        }
+        this.body = joinRanges();
+    }
+
+    private boolean endsItsLine(Paragraph range) {
+        if (range.index() >= bodyLines.length) {
+            return false;
+        }
+        Paragraph line = whole.paragraphs().get(range.index());
+        return range.length() > 0 && range.start() >= line.start() && range.end() == line.end();
+    }
+
+    /** Adjacent lines keep the whitespace between them, and a blank line replaces a field. */
+    private Article joinRanges() {
+        StringBuilder text = new StringBuilder();
+        List<Paragraph> lines = new ArrayList<>();
+        int block = 0;
+        for (int i = 0; i < ranges.size(); i++) {
+            Paragraph range = ranges.get(i);
+            if (i > 0) {
+                Paragraph previous = whole.paragraphs().get(ranges.get(i - 1).index());
+                Paragraph line = whole.paragraphs().get(range.index());
+                boolean adjacent = line.index() == previous.index() + 1;
+                text.append(adjacent ? whole.text().substring(previous.end(), line.start()) : "\n\n");
+                block += adjacent && line.block() == previous.block() ? 0 : 1;
+            }
+            lines.add(new Paragraph(i, block, text.length(), text.length() + range.length()));
+            text.append(whole.text(range));
+        }
+        return new Article(whole.id(), text.append('\n').toString(), lines);
+    }
+
+    /** Returns whether this describes an article, and the model has a label for its fields. */
+    boolean appliesTo(Article article, Model model) {
+        return model.labels().contains(model.policy().dropLabel()) && whole.equals(article);
+    }
+
+    Article body() {
+        return body;
+    }
+
+    /** Returns the index in the body of a line that is not a field. */
+    int bodyLine(int line) {
+        return bodyLines[line];
+    }
+
+    /** Returns the article's predictions. Only if they are {@code divided} is a label such as "Full text:" a segment. */
+    List<Verdict> verdicts(List<Verdict> ofBody, Model model, boolean divided) {
+        return merge(ofBody, model, divided, new Kind<>(verdict -> verdict, (old, moved) -> moved, field -> field));
+    }
+
+    List<Explanation> explanations(List<Explanation> ofBody, Model model, boolean divided) {
+        List<Reason> reasons = List.of(new Reason("bias", 1, 0), new Reason("export:field", 1, CERTAIN));
+        Kind<Explanation> kind = new Kind<>(
+                Explanation::verdict,
+                (old, moved) -> new Explanation(moved, old.label(), old.output(), old.score(), old.reasons()),
+                field -> new Explanation(field, field.label(), 0, CERTAIN, reasons));
+        return merge(ofBody, model, divided, kind);
+    }
+
+    /** Returns the article's predictions, whose indices still refer to the analysis of the body. */
+    Predictions predictions(Predictions ofBody, Model model, boolean divided) {
+        Kind<Entry> kind = new Kind<>(
+                Entry::verdict,
+                (old, moved) -> new Entry(old.index(), moved, old.rule()),
+                field -> new Entry(-1, field, REASON));
+        return new Predictions(
+                merge(ofBody.paragraphs(), model, false, kind), merge(ofBody.segments(), model, divided, kind));
+    }
+
+    /**
+     * A kind of result that holds a prediction.
+     *
+     * @param verdict reads the prediction
+     * @param withVerdict replaces it
+     * @param ofField creates the result of a field
+     */
+    private record Kind<T>(
+            Function<T, Verdict> verdict, BiFunction<T, Verdict, T> withVerdict, Function<Verdict, T> ofField) {}
+
+    private <T> List<T> merge(List<T> ofBody, Model model, boolean divided, Kind<T> kind) {
+        List<List<T>> byLine = new ArrayList<>();
+        for (T result : ofBody) {
+            if (kind.verdict.apply(result).paragraph().index() == byLine.size()) {
+                byLine.add(new ArrayList<>());
+            }
+            byLine.get(byLine.size() - 1).add(result);
+        }
+        List<T> merged = new ArrayList<>();
+        for (Paragraph line : whole.paragraphs()) {
+            if (bodyLine(line.index()) < 0) {
+                merged.add(kind.ofField.apply(field(line, model)));
+            } else {
+                merged.addAll(moveTo(line, byLine.get(bodyLine(line.index())), model, divided, kind));
+            }
+        }
+        return merged;
+    }
+
+    private <T> List<T> moveTo(Paragraph line, List<T> segments, Model model, boolean divided, Kind<T> kind) {
+        int index = bodyLine(line.index());
+        int start = ranges.get(index).start();
+        int shift = start - body.paragraphs().get(index).start();
+        T first = segments.get(0);
+        boolean labelled = start > line.start();
+        // A dropped line is always one segment.
+        if (segments.size() == 1
+                && (!labelled || !divided || kind.verdict.apply(first).decision() == Decision.DROP)) {
+            return List.of(kind.withVerdict.apply(first, at(line, kind.verdict.apply(first))));
+        }
+        List<T> moved = new ArrayList<>();
+        if (labelled) {
+            int length = ParagraphSplitter.trim(whole.text().substring(line.start(), start))
+                    .length();
+            moved.add(kind.ofField.apply(field(part(line, line.start(), line.start() + length), model)));
+        }
+        for (T segment : segments) {
+            Verdict verdict = kind.verdict.apply(segment);
+            Paragraph range = verdict.paragraph();
+            moved.add(kind.withVerdict.apply(
+                    segment, at(part(line, range.start() + shift, range.end() + shift), verdict)));
+        }
+        return moved;
+    }
+
+    private static Paragraph part(Paragraph line, int start, int end) {
+        return new Paragraph(line.index(), line.block(), start, end);
+    }
+
+    private static Verdict at(Paragraph range, Verdict old) {
+        return new Verdict(range, old.label(), old.probability(), old.decision(), old.probabilities(), old.basis());
+    }
+
+    private static Verdict field(Paragraph range, Model model) {
+        String label = model.policy().dropLabel();
+        double[] probabilities = new double[model.labels().size()];
+        probabilities[model.labels().indexOf(label)] = 1;
+        return new Verdict(range, label, 1, Decision.DROP, new Probabilities(model.labels(), probabilities));
+    }
+}
