@@ -16,21 +16,33 @@ import java.util.stream.Stream;
 /** Reads the date in a line such as "March 14, 2013 Thursday, Final Edition", without knowing its language. */
 final class PressDate {
     /** One month per line. The runtime's locale data is not used, because it is optional and differs by version. */
-    private static final List<List<String>> MONTHS =
-            """
-            january januari jänner janvier enero gennaio janeiro января январь stycznia ocak
-            february februari février fevrier febrero febbraio fevereiro февраля февраль lutego şubat
-            march märz maerz mrz mars marts maart mrt marzo março марта marca
-            april avril abril aprile апреля апрель kwietnia nisan
-            mayo maio mei maggio мая май maja mayıs
-            june junio juin giugno junho июня июнь czerwca haziran
-            july julio juillet luglio julho июля июль lipca temmuz
-            augustus augusti août aout agosto августа sierpnia ağustos
-            september septembre septiembre settembre setembro сентября сентябрь września eylül
-            october oktober octobre octubre ottobre outubro октября октябрь października ekim
+    private static final List<List<String>> MONTHS = months("""
+            january januari jänner janvier enero gennaio janeiro января январь ocak
+            february februari février fevrier febrero febbraio fevereiro февраля февраль şubat
+            march märz maerz mrz mars marts maart mrt marzo março марта
+            april avril abril aprile апреля апрель nisan
+            mayo maio mei maggio мая май mayıs
+            june junio juin giugno junho июня июнь haziran
+            july julio juillet luglio julho июля июль temmuz
+            augustus augusti août aout agosto августа ağustos
+            september septembre septiembre settembre setembro сентября сентябрь eylül
+            october oktober octobre octubre ottobre outubro октября октябрь ekim
             november novembre noviembre novembro ноября ноябрь kasım
-            december dezember décembre decembre desember diciembre dicembre dezembro декабря декабрь grudnia aralık
-            """.lines().map(line -> List.of(line.split(" ", -1))).toList();
+            december dezember décembre decembre desember diciembre dicembre dezembro декабря декабрь aralık
+            """);
+
+    /*
+     * Slavic languages give the same names to different months: "lip" is July in Polish and June in Croatian, and
+     * "listopada" November and October. The dots tell them apart: "4 lip 2031" is Polish and "4. lip 2031." is not.
+     */
+    private static final List<String> POLISH =
+            words("stycznia lutego marca kwietnia maja czerwca lipca sierpnia września października listopada grudnia");
+
+    private static final List<String> CROATIAN =
+            words("siječnja veljače ožujka travnja svibnja lipnja srpnja kolovoza rujna listopada studenoga prosinca");
+
+    private static final List<String> CZECH =
+            words("ledna února března dubna května června července srpna září října listopadu prosince");
 
     private static final String YEAR = "(?<!\\d)(?<year>1[6-9]\\d\\d|2[01]\\d\\d)(?!\\d)";
     private static final String DAY = "(?<day>\\d\\d?)(?!\\d)(?:st|nd|rd|th|er|º)?";
@@ -65,7 +77,7 @@ final class PressDate {
         Set<LocalDate> readings = new HashSet<>();
         for (Pattern form : FORMS) {
             for (Matcher date = form.matcher(plain); date.find(); ) {
-                day(date).ifPresent(readings::add);
+                day(date, slavicLanguages(plain, date)).ifPresent(readings::add);
             }
         }
         return readings.size() == 1 ? Optional.of(readings.iterator().next().toString()) : Optional.empty();
@@ -80,11 +92,18 @@ final class PressDate {
         return DATE_LINE.matcher(line).lookingAt() && !ExportLines.isCopyright(line);
     }
 
-    private static Optional<LocalDate> day(Matcher date) {
+    private static List<List<String>> slavicLanguages(String line, Matcher date) {
+        if (!line.startsWith(".", date.end("day"))) {
+            return List.of(POLISH);
+        }
+        return line.startsWith(".", date.end("year")) ? List.of(CROATIAN, CZECH) : List.of(POLISH, CROATIAN, CZECH);
+    }
+
+    private static Optional<LocalDate> day(Matcher date, List<List<String>> languages) {
         try {
             return Optional.of(LocalDate.of(
                     Integer.parseInt(date.group("year")),
-                    month(date.group("month")),
+                    month(date.group("month"), languages),
                     Integer.parseInt(date.group("day"))));
         } catch (DateTimeException e) {
             return Optional.empty(); // not a day of the calendar, so another form may apply
@@ -92,13 +111,24 @@ final class PressDate {
     }
 
     /** Returns the month with this number, name or abbreviation, or 0 unless there is exactly one. */
-    private static int month(String word) {
+    private static int month(String word, List<List<String>> languages) {
         if (Character.isDigit(word.charAt(0))) {
             return Integer.parseInt(word);
         }
         int[] months = IntStream.rangeClosed(1, MONTHS.size())
-                .filter(month -> MONTHS.get(month - 1).stream().anyMatch(name -> name.startsWith(word)))
+                .filter(month -> Stream.concat(
+                                MONTHS.get(month - 1).stream(),
+                                languages.stream().map(names -> names.get(month - 1)))
+                        .anyMatch(name -> name.startsWith(word)))
                 .toArray();
         return months.length == 1 ? months[0] : 0;
+    }
+
+    private static List<List<String>> months(String table) {
+        return table.lines().map(PressDate::words).toList();
+    }
+
+    private static List<String> words(String line) {
+        return List.of(line.split(" ", -1));
     }
 }

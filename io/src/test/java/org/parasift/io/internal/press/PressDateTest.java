@@ -40,9 +40,24 @@ class PressDateTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "4 listopada 2031, 2031-11-04",
+        "4 lis 2031 r., 2031-11-04",
+        "30 lip 2031, 2031-07-30",
+        "30. lip 2031., 2031-06-30",
+        "4. listopada 2031., 2031-10-04",
+        "4. listopadu 2031, 2031-11-04"
+    })
+    void dotsTellPolishMonthsFromCroatianAndCzechOnes(String written, String iso) {
+        assertThat(PressDate.iso(written)).contains(iso);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "03/04/2031",
+                "30. lip 2031",
+                "4. srp 2031.",
                 "March 2031",
                 "Spring 2031",
                 "3-9 March 2031",
