@@ -94,6 +94,21 @@ class WordTest {
     }
 
     @Test
+    void theBookmarkMayBeBelowTheDate() throws IOException {
+        String article = paragraphs("Talks resume", "The Courier", "March 4, 2031", "FINAL EDITION")
+                + "<p><bookmarkStart name='Bookmark_6'/></p>" + paragraphs("Copyright 2031") + section("Body", "One.");
+        String row = "|Talks resume|The Courier|2031-03-04|One./";
+        assertThat(read(word(article + article))).containsExactly("in:1" + row, "in:2" + row);
+    }
+
+    @Test
+    void aBookmarkTellsTheHeadlineFromACollection() throws IOException {
+        String article = "<p><bookmarkStart name='Bookmark_1'/></p>"
+                + paragraphs("Talks", "Example Archive", "The Courier", "March 4, 2031") + section("Body", "One.");
+        assertThat(read(word(COVER + article))).containsExactly("in:1|Talks|The Courier|2031-03-04|One./");
+    }
+
+    @Test
     void nexisUniIsReadWithoutItsFormatting() throws IOException {
         String article = HEADER + paragraphs("Body", "One.", "Load-Date: March 5, 2031", "End of Document");
         String row = "|Talks resume|The Courier|2031-03-04|One./";
@@ -121,13 +136,20 @@ class WordTest {
                 .containsExactly(
                         "in:1|Talks resume|The Courier|2031-03-04|One./",
                         "in:2||||My notes.//On 5 March 2031 they met again./");
-        assertThat(warnings).singleElement().asString().contains("text outside the Nexis articles");
+        assertThat(warnings).singleElement().asString().contains("text outside the articles");
     }
 
     @Test
     void aListOfResultsIsReportedAsSkipped() throws IOException {
         assertThat(read(word(COVER))).isEmpty();
         assertThat(warnings).containsExactly("in: a list of search results, skipped");
+    }
+
+    @Test
+    void aListOfResultsMayHaveTheSearchAboveThem() throws IOException {
+        String list =
+                paragraphs("User Name: =", "Job Number: = 17", "Documents (2)", "Search Terms: truce", "1. Talks");
+        assertThat(read(word(list))).isEmpty();
     }
 
     @Test

@@ -15,6 +15,8 @@ import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.press.PressArticle;
+import org.parasift.io.internal.press.PressExports;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonObject;
@@ -176,7 +178,7 @@ public sealed interface Document {
         }
 
         /**
-         * Supplies the record's site, title and markup to a classifier.
+         * Supplies the record's site, title and markup to a classifier, and the body of an article in a text export.
          *
          * @param classifier the classifier
          * @return a classifier for this article
@@ -184,7 +186,17 @@ public sealed interface Document {
         public ParagraphClassifier configure(ParagraphClassifier classifier) {
             Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : templateSiteSupplier();
             ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
-            return origin.markup().map(own::forPage).orElse(own);
+            return isFromTextExport()
+                    ? own.forExport(article, PressExports.bodyIn(article.text()))
+                    : origin.markup().map(own::forPage).orElse(own);
+        }
+
+        /** Such an article still has the database's fields. A caller may have divided it into other paragraphs. */
+        private boolean isFromTextExport() {
+            return origin.format() == Format.TEXT
+                    && origin.rows().size() == 1
+                    && origin.rows().get(0).header().names().equals(PressArticle.COLUMNS)
+                    && article.equals(ParagraphSplitter.split(article.id(), origin.value()));
         }
 
         /**

@@ -90,6 +90,17 @@ class PressExportTest {
     }
 
     @Test
+    void theFieldsOfATextExportAreLoggedRemovals() {
+        Path log = root.resolve("removed.jsonl");
+        Path export = DOWNLOADS.resolve("ProQuestDocuments.txt");
+        assertThat(succeed("clean", export, "--removed", log, "--any-topic", "--drop-threshold", "1")
+                        .out())
+                .startsWith("Diplomats said")
+                .doesNotContain("Full text", "Publication", "ProQuest", "_");
+        assertThat(log).content().contains("\"reason\": \"field of a press export\", \"text\": \"Full text: \"");
+    }
+
+    @Test
     void aWordFileIsNeverReplaced() throws IOException {
         Path file = wordFile();
         byte[] original = Files.readAllBytes(file);

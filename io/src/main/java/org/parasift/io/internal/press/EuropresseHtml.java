@@ -1,6 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
@@ -23,7 +24,7 @@ final class EuropresseHtml {
 
     private EuropresseHtml() {}
 
-    static List<PressArticle> articles(String html) {
+    static List<PressArticle> articles(String html, Consumer<String> outside) {
         if (!html.contains(SOURCE)) {
             return List.of();
         }
@@ -40,6 +41,8 @@ final class EuropresseHtml {
                     .toList();
         }
         // An unclosed tag puts the later articles inside an earlier one.
+        articles.forEach(Element::remove);
+        ExportHtml.proseIn(page.outerHtml()).forEach(outside);
         articles.forEach(page::appendChild);
         return articles.stream()
                 .filter(Element::hasText)

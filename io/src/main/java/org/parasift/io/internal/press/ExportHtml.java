@@ -31,6 +31,11 @@ final class ExportHtml {
         return PADDING.matcher(HIGHLIGHT.matcher(html).replaceAll("")).replaceAll("");
     }
 
+    /** Returns the prose in markup that is outside the articles. */
+    static List<String> proseIn(String html) {
+        return ExportLine.texts(ArticleParts.proseIn(ExportLine.inText(HtmlText.of(html))));
+    }
+
     /** Returns the first line of an element's text. */
     static String firstLine(Element element) {
         return HtmlText.of(fragment(List.of(element))).lines().findFirst().orElse("");

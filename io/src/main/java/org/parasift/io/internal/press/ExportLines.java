@@ -1,5 +1,6 @@
 package org.parasift.io.internal.press;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -8,13 +9,6 @@ import java.util.stream.IntStream;
 
 /** Recognizes the lines that several layouts have in common. */
 final class ExportLines {
-    /** Nexis Uni's last line of an article. */
-    static final String END_OF_DOCUMENT =
-            "(?i:End of Document|Ende des Dokuments|Fin du document|Fin del documento|Einde van (?:het )?document)";
-
-    /** The number of a Factiva article: the code of the source, the day on which it was loaded, and a serial number. */
-    static final String ACCESSION_NUMBER = "[A-Za-z0-9]{7,8}\\d{8}[A-Za-z0-9]{8,10}";
-
     private static final Pattern COUNTER = Pattern.compile("\\D{0,15}\\d[\\d,.]*+\\D{1,12}\\d[\\d,.]*+\\D{0,15}");
     private static final Pattern COPYRIGHT = Pattern.compile("(?i)copyright\\b|©|\\(c\\) ");
     private static final Pattern FIELD = Pattern.compile("\\p{L}[\\p{L}\\p{M}\\h/()'’-]{0,39}[:：](?!//)");
@@ -26,7 +20,15 @@ final class ExportLines {
             "(?i)highlight|encart|abstract|body|texte?|full text" + "|graphic|grafik|graphique|correction|korrektur");
 
     private static final Pattern FINAL_PUNCTUATION = Pattern.compile("[.!?…]\\h?[\"'”“’»]?$");
+    private static final Pattern LIST_ITEM = Pattern.compile("\\d{1,4}[.)]\\h|[•·]");
+
+    /** A database's legal notice, or a citation or an excerpt in its list of results. */
+    private static final Pattern COVER_LINE =
+            Pattern.compile("(?i)©|copyright (?:\\d|owner)|rights reserved|^(?:distributed|provided) by "
+                    + "|ProQuest|/docview/|(?:\\.\\.|…)$");
+
     private static final int MAX_NAME_LENGTH = 80;
+    private static final int MIN_STORY_LENGTH = 200;
 
     private ExportLines() {}
 
@@ -51,6 +53,30 @@ final class ExportLines {
                         && FINAL_PUNCTUATION.matcher(line).find());
     }
 
+    /** Returns whether a line is prose that is too long for a name such as "Courier Inc.". */
+    static boolean isLongProse(String line) {
+        return line.length() > MAX_NAME_LENGTH && isProse(line);
+    }
+
+    /** Returns whether a line on a cover page is prose that the database did not put there. Not all scripts end sentences. */
+    static boolean isForeignProse(String line) {
+        boolean isRow = isField(line) || line.contains("|") || line.contains("\t");
+        boolean prose = isRow ? isLongProse(line) : isProse(line) || line.length() > MIN_STORY_LENGTH;
+        return prose && !isListItem(line) && !COVER_LINE.matcher(line).find();
+    }
+
+    static boolean isListItem(String line) {
+        return LIST_ITEM.matcher(line).lookingAt();
+    }
+
+    /** Returns whether the prose outside some articles is a text of its own, which only quotes them. */
+    static boolean outweighs(List<String> outside, List<String> articles) {
+        long length = outside.stream().mapToLong(String::length).sum();
+        return length >= MIN_STORY_LENGTH
+                && (articles.size() == 1
+                        || length > articles.stream().mapToLong(String::length).sum());
+    }
+
     /** Returns whether a line has the form "Label: value". */
     static boolean isField(String line) {
         return FIELD.matcher(line).lookingAt();
@@ -68,16 +94,13 @@ final class ExportLines {
 
     /** Returns a line without its label. */
     static String value(String line) {
-        Matcher field = FIELD.matcher(line);
-        return oneLine(field.lookingAt() ? line.substring(field.end()) : line);
+        return oneLine(line.substring(labelEnd(line)));
     }
 
-    /** Returns the lines of a text that are not blank, with their whitespace collapsed. */
-    static List<String> of(String text) {
-        return text.lines()
-                .map(ExportLines::oneLine)
-                .filter(line -> !line.isEmpty())
-                .toList();
+    /** Returns the offset after the colon of a field, or 0 for any other line. */
+    static int labelEnd(String line) {
+        Matcher field = FIELD.matcher(line);
+        return field.lookingAt() ? field.end() : 0;
     }
 
     static String oneLine(String text) {
@@ -90,6 +113,24 @@ final class ExportLines {
                 .filter(i -> test.test(items.get(i)))
                 .findFirst()
                 .orElse(items.size());
+    }
+
+    /** Returns the index of the last match, or -1 if there is none. */
+    static <T> int findLast(List<T> items, Predicate<T> test) {
+        int index = items.size() - 1;
+        while (index >= 0 && !test.test(items.get(index))) {
+            index--;
+        }
+        return index;
+    }
+
+    /** Divides a list at ascending indices, of which the first is 0. */
+    static <T> List<List<T>> cut(List<T> items, List<Integer> starts) {
+        List<List<T>> pieces = new ArrayList<>();
+        for (int i = 0; i < starts.size(); i++) {
+            pieces.add(items.subList(starts.get(i), i + 1 < starts.size() ? starts.get(i + 1) : items.size()));
+        }
+        return pieces;
     }
 
     /** Returns a line, or an empty string if the index is out of range. */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 import org.jsoup.select.Elements;
@@ -18,10 +18,12 @@ final class FactivaHtml {
     private static final String ARTICLE = "div.article[class~=\\b[a-zA-Z-]{2,5}Article\\b]";
     private static final String HEADLINE = "#hd, [class~=\\b[a-zA-Z-]{2,5}Headline\\b]";
 
-    /** The lead paragraphs, the other paragraphs, corrections and captions. */
-    private static final Set<String> PROSE_CODES = Set.of("LP", "TD", "CX", "ART");
+    private static final Pattern START = Pattern.compile("(?=<div class=[\"']article [a-zA-Z-]{2,5}Article[\"'])");
 
-    private static final Pattern ACCESSION_NUMBER = Pattern.compile(ExportLines.ACCESSION_NUMBER);
+    /** The column of results on Factiva's own page, around which there is only its interface. */
+    private static final Pattern OWN_PAGE = Pattern.compile("id=[\"']?contentLeft\\b");
+
+    private static final Pattern ACCESSION_NUMBER = Pattern.compile(ExportMarkers.ACCESSION_NUMBER);
 
     /** A list of index terms, or an identifier. */
     private static final Pattern CODES = Pattern.compile(" \\| |^\\p{Graph}+$");
@@ -30,31 +32,36 @@ final class FactivaHtml {
 
     private FactivaHtml() {}
 
-    static List<PressArticle> articles(String html) {
+    static List<PressArticle> articles(String html, Consumer<String> outside) {
         if (!html.contains(PARAGRAPH)) {
             return List.of();
         }
-        Element page = ExportHtml.parse(html);
-        Elements articles = page.select(ARTICLE);
-        if (!isExport(page, articles)) {
-            return List.of();
+        List<PressArticle> articles = new ArrayList<>();
+        boolean isOwnPage = OWN_PAGE.matcher(html).find();
+        boolean fromFactiva = false;
+        long articleChars = 0;
+        long otherChars = 0;
+        // The tree of a whole export would take many times the memory of its file.
+        for (String part : START.split(html, -1)) {
+            Element page = ExportHtml.parse(part);
+            Elements own = page.select(ARTICLE);
+            // An unclosed tag puts the later articles inside an earlier one.
+            own.forEach(Element::remove);
+            otherChars += page.text().length();
+            if (!isOwnPage) {
+                ExportHtml.proseIn(page.outerHtml()).forEach(outside);
+            }
+            for (Element article : own) {
+                String text = article.text();
+                articleChars += text.length();
+                fromFactiva |= article.selectFirst("#hd, td.index") != null
+                        || ACCESSION_NUMBER.matcher(text).find();
+                page.appendChild(article);
+                articles.add(article.selectFirst("td.index") == null ? plain(article) : indexed(article));
+            }
         }
-        // An unclosed tag puts the later articles inside an earlier one.
-        articles.forEach(page::appendChild);
-        return articles.stream()
-                .map(article -> article.selectFirst("td.index") == null ? plain(article) : indexed(article))
-                .toList();
-    }
-
-    /** Excludes a site that has the same class names, and a page into which an article was pasted. */
-    private static boolean isExport(Element page, Elements articles) {
-        boolean fromFactiva = articles.stream()
-                .anyMatch(article -> article.selectFirst("#hd, td.index") != null
-                        || ACCESSION_NUMBER.matcher(article.text()).find());
-        return fromFactiva
-                && (articles.size() > 1
-                        || page.selectFirst("#contentLeft") != null
-                        || 2 * articles.text().length() > page.text().length());
+        // Exclude a site that has the same class names, and a page into which an article was pasted.
+        return fromFactiva && (articles.size() > 1 || isOwnPage || articleChars > otherChars) ? articles : List.of();
     }
 
     private static PressArticle plain(Element article) {
@@ -95,7 +102,7 @@ final class FactivaHtml {
         List<Element> body = new ArrayList<>();
         for (Element code : article.select("td.index")) {
             Element value = code.nextElementSibling();
-            if (value != null && (PROSE_CODES.contains(code.text()) || isBody(value))) {
+            if (value != null && (FactivaFields.PROSE_CODES.contains(code.text()) || isBody(value))) {
                 body.add(value.tagName("div"));
             } else if (value != null) {
                 fields.putIfAbsent(code.text(), value.text());

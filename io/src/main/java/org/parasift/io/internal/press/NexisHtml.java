@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
 /**
@@ -16,6 +16,7 @@ import org.jsoup.nodes.Element;
  */
 final class NexisHtml {
     private static final Pattern COMMENT = Pattern.compile("<DOCFULL>\\s*+-->");
+    private static final String END = "</DOCFULL>";
 
     /** Precedes each article too, and remains if a program removes the comments. */
     private static final Pattern ANCHOR = Pattern.compile("(?i)<a\\s++name=[\"']?DOC_ID_\\d+_\\d+[^<>]*+>");
@@ -28,8 +29,7 @@ final class NexisHtml {
     private final String labelClass;
 
     private NexisHtml(String html) {
-        int end = html.indexOf("</DOCFULL>");
-        Element article = ExportHtml.parse(end < 0 ? html : html.substring(0, end));
+        Element article = ExportHtml.parse(html);
         article.textNodes().stream().filter(loose -> !loose.isBlank()).forEach(loose -> loose.wrap("<div>"));
         blocks = article.children().stream()
                 .filter(block -> !block.text().isEmpty())
@@ -38,17 +38,40 @@ final class NexisHtml {
         labelClass = labelClass(blocks);
     }
 
-    static List<PressArticle> articles(String html) {
-        boolean commented = html.contains("<DOCFULL>");
-        if (!commented && !html.contains("DOC_ID_")) {
+    static List<PressArticle> articles(String html, Consumer<String> outside) {
+        if (!hasMarker(html)) {
             return List.of();
         }
-        return Stream.of((commented ? COMMENT : ANCHOR).split(html, -1))
-                .skip(1) // the cover page and the list of results
-                .map(NexisHtml::new)
-                .filter(article -> !article.blocks.isEmpty())
-                .map(NexisHtml::read)
-                .toList();
+        boolean commented = COMMENT.matcher(html).find();
+        String[] parts = (commented ? COMMENT : ANCHOR).split(html, -1);
+        List<String> prose = new ArrayList<>(ExportHtml.proseIn(parts[0]));
+        List<PressArticle> articles = new ArrayList<>();
+        boolean confirmed = false;
+        for (int i = 1; i < parts.length; i++) {
+            int end = parts[i].indexOf(END);
+            NexisHtml article = new NexisHtml(end < 0 ? parts[i] : parts[i].substring(0, end));
+            if (end >= 0) {
+                prose.addAll(ExportHtml.proseIn("<!--" + parts[i].substring(end)));
+            }
+            if (!article.blocks.isEmpty()) {
+                confirmed |= end >= 0 || article.hasCounterOrField();
+                articles.add(article.read());
+            }
+        }
+        prose.forEach(outside);
+        List<String> texts = articles.stream().map(PressArticle::text).toList();
+        return confirmed && !ExportLines.outweighs(prose, texts) ? articles : List.of();
+    }
+
+    static boolean hasMarker(String html) {
+        return (html.contains("<DOCFULL>") && COMMENT.matcher(html).find())
+                || (html.contains("DOC_ID_") && ANCHOR.matcher(html).find());
+    }
+
+    /** A passage that was pasted into a page may have the anchor alone. */
+    private boolean hasCounterOrField() {
+        return (ExportLines.isCounter(lines.get(0)) && !PressDate.hasYear(lines.get(0)))
+                || blocks.stream().filter(this::isField).count() > 1;
     }
 
     /** Returns the most frequent class of labels. A headline or body that starts with "CAIRO:" has another. */

@@ -1,28 +1,151 @@
 package org.parasift.io.internal.press;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 
-/** Reads the header of a Nexis Uni article, which starts with the headline, the source and the date. */
-final class NexisUniHeader {
-    private NexisUniHeader() {}
+/**
+ * The header of a Nexis Uni article. Its masthead has no labels: the headline, perhaps a collection, the source, perhaps an
+ * address, the date and perhaps an edition. The copyright and labelled fields follow. The date, the copyright and the
+ * fields may each be missing, and a cover page may precede the headline.
+ *
+ * @param headline the index of its first line
+ * @param end the index after the masthead
+ * @param hasField whether it has a field such as the length
+ * @param hasBookmark whether it has the bookmark of an article
+ */
+record NexisUniHeader(Citation citation, int headline, int end, boolean hasField, boolean hasBookmark) {
+    private static final Pattern FIELD = Pattern.compile("(?:Section|Length|Byline|Dateline|Highlight):");
 
-    /** Returns the index of the date among lines that may start with a cover page, or their number if there is none. */
-    static int dateIndex(List<String> lines) {
-        int day = ExportLines.find(
-                lines,
-                1,
-                line -> PressDate.isDateLine(line) && PressDate.iso(line).isPresent() && !ExportLines.isSentence(line));
-        int copyright = ExportLines.find(lines, 2, ExportLines::isCopyright);
-        // The copyright identifies a date in any language, unless it is at the end of the body.
-        boolean inHeader = copyright < lines.size() && copyright < ExportLines.find(lines, 0, "Body"::equals);
-        return inHeader && PressDate.isDateLine(lines.get(copyright - 1)) ? copyright - 1 : day;
+    /** The length in any language. Nexis puts a no-break space after a label. */
+    private static final Pattern LENGTH = Pattern.compile("[^:：]{1,20}[:：]\u00A0\\d[\\d,.]*+\\h?\\p{L}{1,12}");
+
+    private static final Pattern CREDIT =
+            Pattern.compile("(?i)(?:copyright|©|\\(c\\))\\W{0,5}(?:\\(c\\)\\h)?\\d{4}|(?:distributed|provided) by\\b");
+
+    private static final Pattern COLLECTION = Pattern.compile("(?i)WebNews\\b.*|.{0,30}\\bBlogs");
+    private static final Pattern ADDRESS = Pattern.compile("https?://\\S++");
+    private static final Pattern REVISION = Pattern.compile("(?i)correction|updated");
+
+    private static final int MAX_HEADER_LINES = 40;
+    private static final int MAX_MASTHEAD_LINES = 8;
+    private static final int MAX_LINES_FROM_DATE = 5;
+
+    /** Reads the header above the heading of a body. */
+    static Optional<NexisUniHeader> above(List<ExportLine> lines, int heading) {
+        int from = Math.max(0, heading - MAX_HEADER_LINES);
+        List<ExportLine> window = lines.subList(0, heading);
+        return withMastheadAbove(window, ExportLines.find(window, from + 1, NexisUniHeader::endsMasthead));
     }
 
-    /** Reads lines that may start with a cover page. */
-    static Citation read(List<String> lines) {
-        int date = dateIndex(lines);
-        return date == lines.size()
-                ? Citation.NONE
-                : new Citation(ExportLines.at(lines, date - 2), lines.get(date - 1), lines.get(date));
+    /** Reads the header at the start of an article that has no heading. */
+    static Optional<NexisUniHeader> atStart(List<ExportLine> lines) {
+        List<ExportLine> window = lines.subList(0, Math.min(lines.size(), MAX_HEADER_LINES));
+        int date = ExportLines.find(window, 1, NexisUniHeader::isDay);
+        int end = ExportLines.find(window, 1, NexisUniHeader::endsMasthead);
+        if (end < window.size() && end <= date + MAX_LINES_FROM_DATE && !hasProse(window, date + 1, end)) {
+            return withMastheadAbove(window, end);
+        }
+        return date < window.size() ? withMastheadAbove(window.subList(0, date + 1), date + 1) : Optional.empty();
+    }
+
+    static boolean isField(ExportLine line) {
+        return line.startsWith(FIELD) || line.matches(LENGTH);
+    }
+
+    /** Returns whether this begins an article even in the middle of another one. */
+    boolean isUnmistakable() {
+        return hasField || (hasBookmark && !citation.date().isEmpty());
+    }
+
+    private static Optional<NexisUniHeader> withMastheadAbove(List<ExportLine> lines, int end) {
+        int first = Math.max(0, end - MAX_MASTHEAD_LINES);
+        first = Math.max(first, 1 + last(first, end, i -> lines.get(i).startsWith(ExportMarkers.LOAD_DATE)));
+        int date = dateIndex(lines, first, end);
+        int source = last(first, date < 0 ? end : date, i -> !lines.get(i).startsWith(ADDRESS));
+        if (source < 0 || (date < 0 && hasProse(lines, source, end))) {
+            return Optional.empty();
+        }
+        int headline = headline(lines, first, source);
+        int headlineEnd = ExportLines.find(lines.subList(0, source), headline + 1, line -> !line.formatting()
+                .continued());
+        Citation citation = new Citation(
+                String.join(" ", ExportLine.texts(lines.subList(headline, headlineEnd))),
+                lines.get(source).text(),
+                date < 0 ? "" : withoutAddress(lines.get(date)));
+        List<ExportLine> header = lines.subList(headline, lines.size());
+        return Optional.of(new NexisUniHeader(
+                citation,
+                headline,
+                date >= 0 && hasProse(lines, date + 1, end) ? date + 1 : end,
+                header.stream().anyMatch(NexisUniHeader::isField),
+                header.stream().anyMatch(line -> line.hasBookmark(ExportMarkers.BOOKMARK))));
+    }
+
+    /** Returns the index of the date, or -1. A line with a year is the date too, in an unknown language or for a month. */
+    private static int dateIndex(List<ExportLine> lines, int first, int end) {
+        int from = Math.max(first + 1, end - MAX_LINES_FROM_DATE);
+        int day = last(from, end, i -> isDay(lines.get(i)));
+        if (day >= 0) {
+            return day;
+        }
+        return last(
+                Math.max(first + 2, end - 2),
+                end,
+                i -> PressDate.isDateLine(lines.get(i).text())
+                        && !ExportLines.isSentence(lines.get(i).text()));
+    }
+
+    private static boolean isDay(ExportLine line) {
+        String text = withoutAddress(line);
+        return PressDate.isDateLine(text)
+                && !ExportLines.isSentence(text)
+                && !line.startsWith(REVISION)
+                && PressDate.iso(text).isPresent();
+    }
+
+    private static String withoutAddress(ExportLine line) {
+        return line.startsWith(ADDRESS) ? ADDRESS.matcher(line.text()).replaceFirst("") : line.text();
+    }
+
+    /** Returns the index of the headline, or that of the source if there is none. */
+    private static int headline(List<ExportLine> lines, int first, int source) {
+        IntPredicate startsParagraph = i -> !lines.get(i).formatting().continued();
+        int nearest = last(first, source, startsParagraph);
+        int farther = last(first, nearest, startsParagraph);
+        if (farther < 0) {
+            return nearest < 0 ? source : nearest;
+        }
+        if (lines.get(nearest).hasBookmark(ExportMarkers.BOOKMARK)) {
+            return nearest;
+        }
+        String candidate = lines.get(farther).text();
+        // Without a bookmark, a first line is the headline unless it looks like a note above it.
+        boolean opens =
+                farther == 0 && candidate.length() > lines.get(nearest).text().length() && !candidate.endsWith(".");
+        return opens
+                        || lines.get(farther).hasBookmark(ExportMarkers.BOOKMARK)
+                        || lines.get(nearest).matches(COLLECTION)
+                ? farther
+                : nearest;
+    }
+
+    private static boolean endsMasthead(ExportLine line) {
+        return isField(line) || line.startsWith(CREDIT);
+    }
+
+    private static boolean hasProse(List<ExportLine> lines, int from, int to) {
+        return last(from, to, i -> ExportLines.isLongProse(lines.get(i).text())) >= 0;
+    }
+
+    /** Returns the last index in a range that passes a test, or -1. */
+    private static int last(int from, int to, IntPredicate test) {
+        for (int i = to - 1; i >= from; i--) {
+            if (test.test(i)) {
+                return i;
+            }
+        }
+        return -1;
     }
 }

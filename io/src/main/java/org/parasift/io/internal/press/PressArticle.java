@@ -1,6 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,6 +12,9 @@ import java.util.Map;
  * @param html the markup of the text, if the export is HTML
  */
 public record PressArticle(String title, String source, String date, String text, String html) {
+    /** The names of the columns of an article's record. */
+    public static final List<String> COLUMNS = List.of("id", "title", "source", "date", "text");
+
     /** Returns the columns of the article's record in order, in a new map. */
     public Map<String, String> columns(String id) {
         Map<String, String> columns = new LinkedHashMap<>();

@@ -1,9 +1,11 @@
 /**
  * Splits the downloads of press databases into articles. Internal: may change in any release.
  *
- * <p>Start with {@code PressExports}, which selects one of the classes that each know a layout, such as
- * {@code FactivaHtml}. They share {@code Citation}, {@code PressDate} and {@code ExportLines}. Text that a layout does
- * not identify as the database's own stays in the body, where the model classifies it.
+ * <p>Start with {@code PressExports}. Text, Word and RTF files and ProQuest's HTML become a list of {@code ExportLine}s.
+ * {@code LineExport} divides these at {@code ArticleBoundaries} or {@code ProQuestSections}, and a class for each database,
+ * such as {@code FactivaLayout}, finds the {@code ArticleParts} in each piece. Classes such as {@code FactivaHtml} read the
+ * exports whose markup identifies their parts. All share {@code Citation}, {@code PressDate} and {@code ExportLines}. Text
+ * that a layout does not identify as the database's own stays in the body, where the model classifies it.
  */
 @NullMarked
 package org.parasift.io.internal.press;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
@@ -53,20 +54,29 @@ final class FileArticles extends DocumentReader {
     public @Nullable Document next() throws IOException {
         if (!done) {
             done = true;
-            switch (format) {
-                case XML -> readXml(readAll(in, options));
-                case HTML -> readHtml(readAll(in, options));
-                case MHTML -> readMessage(readAll(in, options));
-                case DOCX -> readWord();
-                default -> readText(readAll(in, options));
+            try {
+                read();
+            } catch (OutOfMemoryError e) {
+                // This file's memory is collectable by now, and the others may need less.
+                documents.clear();
+                throw new IOException("out of memory (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)");
             }
         }
         return documents.poll();
     }
 
+    private void read() throws IOException {
+        switch (format) {
+            case XML -> readXml(readAll(in, options));
+            case HTML -> readHtml(readAll(in, options));
+            case MHTML -> readMessage(readAll(in, options));
+            case DOCX -> readWord();
+            default -> readText(readAll(in, options));
+        }
+    }
+
     private void readXml(byte[] bytes) {
-        List<XmlText.Article> articles =
-                XmlText.of(markup(bytes), notice -> notices.add(notice, InputFiles.shown(name)));
+        List<XmlText.Article> articles = XmlText.of(markup(bytes), this::warn);
         // Give all articles the same columns, so that they fit one table.
         List<String> shared = articles.stream()
                 .flatMap(article -> article.fields().keySet().stream())
@@ -107,8 +117,7 @@ final class FileArticles extends DocumentReader {
     }
 
     private void readMessage(byte[] bytes) {
-        List<MimeMessage> messages =
-                MimeMessage.parseAll(bytes, options.encoding(), notice -> notices.add(notice, InputFiles.shown(name)));
+        List<MimeMessage> messages = MimeMessage.parseAll(bytes, options.encoding(), this::warn);
         if (messages.isEmpty()) {
             throw new MalformedDataException(0, "a message without text", "a page");
         }
@@ -126,7 +135,7 @@ final class FileArticles extends DocumentReader {
     }
 
     private void addPage(String id, String html) {
-        List<PressArticle> articles = PressExports.inHtml(html);
+        List<PressArticle> articles = PressExports.inHtml(html, this::warn);
         if (articles.isEmpty()) {
             documents.add(Document.ofPage(
                     id, html, options.whole(), InputFiles.shown(name), origin(format), notices, options.markdown()));
@@ -170,18 +179,19 @@ final class FileArticles extends DocumentReader {
         String text = decode(bytes, InputFiles.shown(name));
         String encoding = decoder.isUtf8() ? "" : encoding(bytes, text);
         boolean verbatim = options.whole() || options.format().isPresent() || FormatDetector.isMarkdown(name);
-        List<PressArticle> articles = options.whole() ? List.of() : PressExports.inText(text);
+        List<PressArticle> articles = options.whole() ? List.of() : PressExports.inText(text, this::warn);
         List<String> pieces = articles.isEmpty()
                 ? List.of(text)
                 : articles.stream().map(PressArticle::text).toList();
+        UnaryOperator<String> withoutHtml = articles.isEmpty() ? EmbeddedHtml::inText : PressExports::withoutHtml;
         for (int i = 0; i < pieces.size(); i++) {
             String id = id(i, pieces.size());
             String piece = pieces.get(i);
             boolean mark = decoder.byteOrderMark() && i == 0;
             Document.Origin origin = new Document.Origin(name, "", format, mark, encoding, Optional.empty());
-            String plain = verbatim ? piece : EmbeddedHtml.inText(piece);
+            String plain = verbatim ? piece : withoutHtml.apply(piece);
             if (!plain.equals(piece)) {
-                notices.add("HTML converted to text (--from text keeps it)", InputFiles.shown(name));
+                warn("HTML converted to text (--from text keeps it)");
             }
             if (!plain.equals(piece) || !articles.isEmpty()) {
                 Map<String, String> columns = articles.isEmpty()
@@ -210,6 +220,10 @@ final class FileArticles extends DocumentReader {
                 .findFirst()
                 .map(Charset::name)
                 .orElse("");
+    }
+
+    private void warn(String warning) {
+        notices.add(warning, InputFiles.shown(name));
     }
 
     private String id(int index, int count) {

@@ -2,6 +2,7 @@ package org.parasift.io.internal.press;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PressExportsTest {
     private static final String TALKS = "Talks resume | The Courier | 2031-03-04 | ";
     private static final String RULE = "_".repeat(60) + "\n\n";
+    private static final String NOTE =
+            "<p>The envoys of both countries met in Geneva to discuss a lasting ceasefire.</p>";
+
+    private final List<String> warnings = new ArrayList<>();
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -56,6 +61,50 @@ class PressExportsTest {
             })
     void anOrdinaryPageIsNotAnExport(String page) {
         assertThat(html(page)).isEmpty();
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<a name='DOC_ID_0_0'></a><p>The Courier<p>March 4, 2031<p>Talks resume<p>One.",
+                NOTE + NOTE + NOTE
+                        + "<a name='DOC_ID_0_0'></a><p>1 of 1 DOCUMENT<p>The Courier<p>March 4, 2031<p>Talks<p>One.",
+                "<p>Talks<p>The Courier<p>March 4, 2031<p>Body<p>One.<p>Load-Date: 2031<p>End of Document" + NOTE
+            })
+    void aPageThatQuotesAnExportIsNotSplitButReported(String page) {
+        assertThat(html(page)).isEmpty();
+        assertThat(warnings).singleElement().asString().contains("resembles a press export");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<a name='DOC_ID_0_0'></a><p>1 of 2 DOCUMENTS<p>The Courier<p>March 4, 2031<p>Talks resume<p>One.",
+                "<div class='article enArticle'><div id=hd>Talks</div><p class=articleParagraph>One.</p></div>",
+                "<article><header><b class=DocPublicationName>The Courier</b></header><p>One.</article>"
+            })
+    void proseOutsideTheArticlesIsReported(String article) {
+        assertThat(html(article + article)).hasSize(2);
+        assertThat(warnings).isEmpty();
+        assertThat(html(NOTE + article + article)).hasSize(2);
+        assertThat(warnings).singleElement().asString().contains("text outside the articles");
+    }
+
+    @Test
+    void proQuestsHtmlIsReadAsItsText() {
+        String article = """
+                <div><a name="DocID_MSTAR_17"></a><p>Talks resume</p><p><b>The Courier</b> [Leith]. 4 Mar 2031.</p>
+                <p><a href="https://example.org/docview/17">ProQuest document link</a></p>
+                <p><strong>Abstract: </strong>None available.</p><p><strong>Full text: </strong></p>
+                <div><a href="#">Enlarge this image.</a></div><p>One.</p><p>Answer: Two.</p>
+                <p><strong>Subject: </strong>Diplomacy</p><p><strong>Publication title: </strong>The Courier; Leith</p>
+                <p><strong>Publication date: </strong>Mar 4, 2031</p><p><strong>ProQuest document ID: </strong>17</p></div>
+                """;
+        String expected = TALKS + "One./Answer: Two.";
+        assertThat(html(article + article + "<p>Database copyright © 2031 ProQuest LLC. All rights reserved.</p>"))
+                .containsExactly(expected, expected);
+        assertThat(warnings).isEmpty();
     }
 
     /** Each block starts with the class of its first span: 2 is plain, 6 a headline and 7 a label. */
@@ -111,7 +160,7 @@ class PressExportsTest {
     void aTextExportGainsFieldsAndKeepsEveryCharacter(String article) {
         for (String lineEnd : List.of("\n", "\r\n")) {
             String text = ("Cover␊␊" + article + article).replace("_", RULE).replaceAll("[␊\n]", lineEnd);
-            List<PressArticle> articles = PressExports.inText(text);
+            List<PressArticle> articles = PressExports.inText(text, warnings::add);
             assertThat(articles).hasSize(2).allSatisfy(read -> assertThat(shown(read))
                     .startsWith(TALKS));
             assertThat(articles.get(0).text() + articles.get(1).text()).isEqualTo(text);
@@ -132,13 +181,8 @@ class PressExportsTest {
         String text = RULE + "Contents\n1. Talks resume\n" + RULE + "Talks resume\nProQuest document ID: 17\n" + RULE
                 + "Bibliography\nTalks resume. Retrieved from https://example.org/docview/17\n" + RULE
                 + "Contact ProQuest\n";
-        assertThat(PressExports.inText(text)).containsExactly(new PressArticle("Talks resume", "", "", text, ""));
-    }
-
-    @Test
-    void anOrdinaryTextIsNotAnExport() {
-        assertThat(PressExports.inText("One.\n" + RULE + "Two.\n" + RULE + "End of document\n"))
-                .isEmpty();
+        assertThat(PressExports.inText(text, warnings::add))
+                .containsExactly(new PressArticle("Talks resume", "", "", text, ""));
     }
 
     private static String nexis(String alignment, String blocks) {
@@ -147,8 +191,10 @@ class PressExportsTest {
                 .replace("~", "</SPAN><SPAN CLASS=c4>");
     }
 
-    private static List<String> html(String page) {
-        return PressExports.inHtml(page).stream().map(PressExportsTest::shown).toList();
+    private List<String> html(String page) {
+        return PressExports.inHtml(page, warnings::add).stream()
+                .map(PressExportsTest::shown)
+                .toList();
     }
 
     private static String shown(PressArticle article) {

@@ -5,24 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Reads ProQuest's text export. A line of 60 underscores precedes each article, which has a headline and labelled fields.
- * Other sections, such as the cover page and the bibliography, stay with the article next to them.
- */
-final class ProQuestText {
-    private static final String RULE = "_".repeat(60);
-    private static final Pattern SECTION = Pattern.compile("(?m)^(?=" + RULE + "\\h*+$)");
-
-    /** A line with the document's number or address, whatever its label, or a label that only articles have. */
-    private static final Pattern ARTICLE = Pattern.compile("(?m)^(?:.{0,30}ProQuest.{0,30}[:：]\\h*+\\d++\\h*+$"
-            + "|(?:.{1,30}[:：]\\h*+)?https?://\\S*/docview/\\d|Publication (?:title|info):)");
-
+/** Finds the source and date among the labelled fields of a ProQuest article, in any interface language. */
+final class ProQuestCitation {
     /** The place or date after the source, as in "The Courier ; London [London]. 3 Nov 2031: 4." */
     private static final Pattern AFTER_SOURCE =
             Pattern.compile("(?:;| \\[| ,|[.,]? \\(?(?:\\d\\d? )?\\p{L}{3,4} (?:\\d\\d?, )?\\d{4}\\b).*");
-
-    private static final Pattern COUNTER =
-            Pattern.compile("\\p{L}+ \\d+ ?(?:\\p{L}{2,3}|/) ?\\d+|第 ?\\d+\\D{1,8}共 ?\\d+\\D{0,5}");
 
     private static final Pattern INFO = Pattern.compile("Publication info");
     private static final Pattern SOURCE = publicationLabel("t[ií]t|名称|名稱|标题|標題|タイトル|제목");
@@ -30,40 +17,38 @@ final class ProQuestText {
 
     private static final int MAX_INFO_LENGTH = 250;
 
-    private ProQuestText() {}
+    private ProQuestCitation() {}
 
-    static List<PressArticle> articles(String text) {
-        if (!text.contains(RULE)) {
-            return List.of();
-        }
-        List<PressArticle> articles = new ArrayList<>();
-        Citation citation = null;
-        StringBuilder piece = new StringBuilder();
-        for (String section : SECTION.split(text, -1)) {
-            if (ARTICLE.matcher(section).find()) {
-                if (citation != null) {
-                    articles.add(citation.withText(piece.toString()));
-                    piece.setLength(0);
-                }
-                citation = citation(ExportLines.of(section));
-            }
-            piece.append(section);
-        }
-        if (citation != null) {
-            articles.add(citation.withText(piece.toString()));
-        }
-        return List.copyOf(articles);
-    }
-
-    private static Citation citation(List<String> lines) {
-        int title = ExportLines.find(
-                lines, 0, line -> !line.equals(RULE) && !COUNTER.matcher(line).matches());
-        List<String> fields =
-                lines.stream().skip(title + 1L).filter(ExportLines::isField).toList();
+    /** Reads the lines below a headline. */
+    static Citation below(String title, List<String> lines) {
+        List<String> fields = fields(lines);
         String info = field(fields, INFO).orElseGet(() -> publicationInfo(fields));
         String source = AFTER_SOURCE.matcher(field(fields, SOURCE).orElse(info)).replaceFirst("");
-        return new Citation(
-                ExportLines.at(lines, title), source, field(fields, DATE).orElse(info));
+        return new Citation(title, source, field(fields, DATE).orElse(info));
+    }
+
+    /** Returns whether a line is the field with the source or the date. */
+    static boolean isPublicationField(String line) {
+        String label = ExportLines.label(line);
+        return SOURCE.matcher(label).matches() || DATE.matcher(label).matches();
+    }
+
+    /** Returns whether a line cites a publication with its place and date, with or without a label. */
+    static boolean isInfo(String line) {
+        return line.length() <= 2 * MAX_INFO_LENGTH && line.contains(" [") && PressDate.hasYear(line);
+    }
+
+    /** Returns each field as one line. In a table, its value is below its label. */
+    private static List<String> fields(List<String> lines) {
+        List<String> fields = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (ExportLines.isField(line)) {
+                boolean isLabel = ExportLines.labelEnd(line) == line.length();
+                fields.add(isLabel ? line + " " + ExportLines.at(lines, i + 1) : line);
+            }
+        }
+        return fields;
     }
 
     /** Finds the publication in any interface language: it is the first short field with a year that is not prose. */

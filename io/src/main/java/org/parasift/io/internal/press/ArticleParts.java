@@ -1,0 +1,70 @@
+package org.parasift.io.internal.press;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What a layout finds in the lines of one article. Any line that is in neither list is the database's own.
+ *
+ * @param body the lines of the story, without their labels
+ * @param outside the prose above or below the article, such as a user's notes
+ * @param signs how many signs of the layout the lines have; one that ordinary texts never have counts twice
+ * @param spaced whether blank lines separate the paragraphs of a Word file, even if it has no empty ones
+ */
+record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> outside, int signs, boolean spaced) {
+    ArticleParts {
+        body = body.stream().filter(line -> !line.text().isEmpty()).toList();
+        outside = List.copyOf(outside);
+    }
+
+    /** Returns the parts of lines that no layout knows. */
+    static ArticleParts unknown(List<ExportLine> lines) {
+        return new ArticleParts(Citation.NONE, lines, List.of(), 0, true);
+    }
+
+    static int count(boolean... signs) {
+        int count = 0;
+        for (boolean sign : signs) {
+            count += sign ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Selects the prose on a cover page, including the wrapped lines that lead up to the end of a sentence. */
+    static List<ExportLine> proseIn(List<ExportLine> cover) {
+        List<ExportLine> prose = new ArrayList<>();
+        int start = 0;
+        for (int i = 0; i < cover.size(); i++) {
+            if (i > 0 && !cover.get(i).continues(cover.get(i - 1))) {
+                start = i;
+            }
+            if (ExportLines.isForeignProse(cover.get(i).text())
+                    && !ExportLines.isListItem(cover.get(start).text())) {
+                prose.addAll(cover.subList(start, i + 1));
+                start = i + 1;
+            }
+        }
+        return prose;
+    }
+
+    /** Returns the body and the prose around it, in the order of a text file. */
+    List<ExportLine> allProse() {
+        return Stream.concat(outside.stream(), body.stream())
+                .sorted(Comparator.comparingInt(line -> line.range().index()))
+                .toList();
+    }
+
+    /** Returns the text of the body. */
+    String text() {
+        StringBuilder text = new StringBuilder();
+        for (ExportLine line : body) {
+            if (!text.isEmpty()) {
+                text.append(spaced && !line.formatting().continued() ? "\n\n" : line.space());
+            }
+            text.append(line.text());
+        }
+        return text.isEmpty() ? "" : text + "\n";
+    }
+}

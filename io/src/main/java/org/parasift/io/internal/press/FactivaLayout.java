@@ -1,0 +1,187 @@
+package org.parasift.io.internal.press;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Reads an article of Factiva's RTF. It has a {@link FactivaHeader} that goes on with the page, language and copyright,
+ * then the body, the publisher and the accession number. One with its indexing is read by {@link FactivaFields}.
+ */
+final class FactivaLayout {
+    private static final Pattern BYLINE = Pattern.compile("(?iu:By|Von|Par|Por|Di|Door)\\h\\p{Lu}");
+    private static final Pattern CREDIT =
+            Pattern.compile("(?iu)copyright|[©ⓒ]|\\(c\\)|rights reserved|rechte vorbeh|droits");
+    private static final Pattern LANGUAGE =
+            Pattern.compile("(?iu)english|englisch|anglais|inglés|german|deutsch|french|français|spanish|español");
+
+    /** A name in capitalized words, unlike a sentence that ends with one. */
+    private static final Pattern PUBLISHER = Pattern.compile("(?:[\\p{Lu}&(]\\S{0,30}+\\h){1,8}"
+            + "(?:Inc|Ltd|Limited|LLC|LLP|L\\.P|[Pp][Ll][Cc]|Corp|Corporation|Company|GmbH|AG|KG|S\\.?A\\.?S?)\\.?");
+
+    /** A list of index terms, such as "gdip : Diplomacy | gpol : Politics". */
+    private static final Pattern CODES = Pattern.compile("\\w{2,12} : [^|]++\\| \\w{2,12} : ");
+
+    private static final Pattern PAGE_FOOTER = Pattern.compile(".{0,30}© \\d{4} Factiva,? Inc\\..{0,40}");
+    private static final Pattern SUMMARY = Pattern.compile(
+            "(?iu)Search Summary|Zusammenfassung der Suche|Récapitulatif de la recherche|Resumen de (?:la )?búsqueda");
+
+    private static final Pattern CLOCK = Pattern.compile("\\d:\\d\\d");
+
+    private static final int MAX_LINES_ABOVE_COUNT = 4;
+    private static final int MAX_LINES_BELOW_DATE = 12;
+    private static final int MAX_DATE_LENGTH = 40;
+
+    private FactivaLayout() {}
+
+    static Optional<ArticleParts> read(List<ExportLine> piece) {
+        int end = ExportLines.find(piece, 0, line -> line.matches(ExportMarkers.ACCESSION));
+        List<ExportLine> lines = piece.subList(0, end).stream()
+                .filter(line -> !isPageFooter(line))
+                .toList();
+        int markers = end < piece.size() ? 2 : 0;
+        return FactivaFields.read(lines, markers)
+                .or(() -> dateIndex(lines, markers > 0).map(date -> parts(lines, date, markers)));
+    }
+
+    /** Returns whether a line is a word count, with a date and a copyright below it. */
+    static boolean isHeader(List<ExportLine> lines, int index) {
+        return isWordCount(lines, index)
+                && lines.subList(index, Math.min(lines.size(), index + MAX_LINES_BELOW_DATE)).stream()
+                        .anyMatch(line -> ExportLines.isCopyright(line.text()));
+    }
+
+    /**
+     * Returns the index of the headline above a word count. Factiva leaves a blank line below it. In a file that has lost
+     * that, it is the longest line that is not a byline.
+     */
+    static int headline(List<ExportLine> lines, int count) {
+        if (isCompact(lines, count + 1)) {
+            for (int i = count; i > 0 && i >= count - 2; i--) {
+                boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(BYLINE);
+                if (lines.get(i).afterGap() && onlyByline && isHeadline(lines.get(i - 1))) {
+                    return i - 1;
+                }
+            }
+        }
+        int longest = count;
+        for (int i = count - 1; i >= Math.max(0, count - MAX_LINES_ABOVE_COUNT); i--) {
+            ExportLine line = lines.get(i);
+            if (longest < count && ExportLines.isLongProse(line.text())) {
+                break;
+            }
+            if (isHeadline(line)
+                    && !line.startsWith(BYLINE)
+                    && (longest == count
+                            || line.text().length() >= lines.get(longest).text().length())) {
+                longest = i;
+            }
+        }
+        return longest;
+    }
+
+    /** Returns whether the lines after the last article are the table with the search's terms and time. */
+    static boolean isSummary(List<ExportLine> trailer) {
+        List<String> lines = ExportLine.texts(
+                trailer.stream().filter(line -> !isPageFooter(line)).toList());
+        String last = ExportLines.at(lines, lines.size() - 1);
+        boolean endsWithTime = PressDate.hasYear(last) && CLOCK.matcher(last).find() && !ExportLines.isProse(last);
+        boolean named = SUMMARY.matcher(ExportLines.at(lines, 0)).matches();
+        return ArticleParts.count(named, endsWithTime, lines.stream().noneMatch(ExportLines::isLongProse)) > 1;
+    }
+
+    static boolean isPageFooter(ExportLine line) {
+        return line.matches(PAGE_FOOTER);
+    }
+
+    /** Finds the date below a word count. An article that has an accession number may lack the count. */
+    private static Optional<Integer> dateIndex(List<ExportLine> lines, boolean hasNumber) {
+        Optional<Integer> date = first(lines.size(), i -> isHeader(lines, i))
+                .or(() -> first(lines.size(), i -> isWordCount(lines, i)))
+                .map(count -> count + 1);
+        if (date.isPresent() || !hasNumber) {
+            return date;
+        }
+        return first(
+                Math.min(lines.size() - 1, MAX_LINES_ABOVE_COUNT + 1),
+                i -> isDate(lines.get(i)) && PressDate.iso(lines.get(i).text()).isPresent());
+    }
+
+    private static ArticleParts parts(List<ExportLine> lines, int date, int markers) {
+        boolean counted = date > 0 && isWordCount(lines, date - 1);
+        int count = counted ? date - 1 : date;
+        int headline = headline(lines, count);
+        List<String> texts = ExportLine.texts(lines);
+        int source = FactivaHeader.sourceIndex(texts, date);
+        Citation citation = new Citation(
+                headline < count ? texts.get(headline) : "", ExportLines.at(texts, source), texts.get(date));
+
+        List<ExportLine> body = new ArrayList<>(lines.subList(headerEnd(lines, date, source), lines.size()));
+        while (body.size() > 1 && isClosingField(body.get(body.size() - 1), citation.source())) {
+            body.remove(body.size() - 1);
+        }
+        int signs = markers + 1 + ArticleParts.count(isHeader(lines, count));
+        return new ArticleParts(citation, body, ArticleParts.proseIn(lines.subList(0, headline)), signs, false);
+    }
+
+    /** Returns the index of the body. A short line belongs to the header only if a sign of its end follows. */
+    private static int headerEnd(List<ExportLine> lines, int date, int source) {
+        boolean compact = isCompact(lines, date);
+        int end = Math.min(lines.size(), source + 1);
+        boolean credited = false;
+        for (int i = end; i < Math.min(lines.size(), date + MAX_LINES_BELOW_DATE); i++) {
+            ExportLine line = lines.get(i);
+            if (compact && line.afterGap()) {
+                return i;
+            }
+            // In a compact header, any line below the language is the copyright.
+            boolean isCredit = ExportLines.isCopyright(line.text())
+                    || (CREDIT.matcher(line.text()).find() && (compact || !ExportLines.isLongProse(line.text())))
+                    || (compact && lines.get(i - 1).matches(LANGUAGE) && isGapBelow(lines, i));
+            if (isCredit || line.matches(LANGUAGE)) {
+                end = i + 1;
+                credited |= isCredit;
+            } else if (credited || ExportLines.isLongProse(line.text())) {
+                break;
+            }
+        }
+        return end;
+    }
+
+    private static boolean isGapBelow(List<ExportLine> lines, int index) {
+        return index + 1 < lines.size() && lines.get(index + 1).afterGap();
+    }
+
+    /** Returns whether the header is a block of lines with a blank one below it, as Factiva writes it. */
+    private static boolean isCompact(List<ExportLine> lines, int date) {
+        List<ExportLine> header = lines.subList(0, Math.min(lines.size(), date + MAX_LINES_BELOW_DATE));
+        int gap = ExportLines.find(header, date, ExportLine::afterGap);
+        return gap > date + 1 && gap < header.size();
+    }
+
+    private static boolean isWordCount(List<ExportLine> lines, int index) {
+        return index + 1 < lines.size()
+                && lines.get(index).matches(FactivaHeader.WORD_COUNT)
+                && isDate(lines.get(index + 1));
+    }
+
+    private static boolean isDate(ExportLine line) {
+        String text = line.text();
+        return text.length() <= MAX_DATE_LENGTH && PressDate.isDateLine(text) && !ExportLines.isSentence(text);
+    }
+
+    private static boolean isHeadline(ExportLine line) {
+        return !line.text().startsWith("•");
+    }
+
+    private static boolean isClosingField(ExportLine line, String source) {
+        return line.matches(PUBLISHER) || line.text().equals(source) || line.startsWith(CODES);
+    }
+
+    private static Optional<Integer> first(int end, IntPredicate test) {
+        return IntStream.range(0, end).filter(test).boxed().findFirst();
+    }
+}

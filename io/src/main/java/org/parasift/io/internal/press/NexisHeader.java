@@ -1,0 +1,117 @@
+package org.parasift.io.internal.press;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The lines below the counter of a classic Nexis article: a centred source, date and edition, the headline, and the first
+ * field. The date and the headline may be missing.
+ */
+final class NexisHeader {
+    /** The fields that can follow the headline, which may start with "SYRIA:" too. */
+    static final Pattern FIELD = Pattern.compile("(?:BYLINE|SECTION|LENGTH|DATELINE|HIGHLIGHT|HEADLINE|SERIES"
+            + "|AUTOR|RUBRIK|LÄNGE|AUTEUR|RUBRIQUE|LONGUEUR|ENCART|ORIGINE-DEPECHE|SECCIÓN|LONGITUD|LENGTE):");
+
+    static final int MAX_LINES = 25;
+    static final int MAX_TITLE_LINES = 5;
+
+    private static final Pattern EDITION =
+            Pattern.compile("(?iu)(?:\\S+ ){0,3}(?:[eé]dition|ausgabe)(?: \\d+)?;?|correction appended");
+
+    private static final int MAX_MASTHEAD_LINES = 4;
+
+    private final List<ExportLine> lines;
+    private final int source;
+
+    /** The indices of the date and of the first field, or -1. */
+    private final int date;
+
+    private final int field;
+
+    NexisHeader(List<ExportLine> below) {
+        List<ExportLine> head = below.subList(0, Math.min(below.size(), MAX_LINES));
+        lines = head.subList(0, ExportLines.find(head, 0, ExportMarkers::isCounter));
+        source = ExportLines.find(lines, 0, line -> !ExportLines.isCopyright(line.text()));
+        int first = ExportLines.find(lines, source + 1, line -> line.startsWith(FIELD));
+        field = first < lines.size() ? first : -1;
+        date = findDate(lines.subList(0, Math.min(first, source + MAX_MASTHEAD_LINES)), source);
+    }
+
+    private static int findDate(List<ExportLine> lines, int source) {
+        int date = ExportLines.find(
+                lines, source + 1, line -> PressDate.isDateLine(line.text()) && !ExportLines.isSentence(line.text()));
+        int prose = ExportLines.find(lines, source, line -> ExportLines.isLongProse(line.text()));
+        return date < lines.size() && date <= prose ? date : -1;
+    }
+
+    boolean hasDate() {
+        return date >= 0;
+    }
+
+    boolean hasField() {
+        return field >= 0;
+    }
+
+    /** Returns the citation of a header that has a date or a field. */
+    Citation citation() {
+        return new Citation(
+                title(), lines.get(source).text(), hasDate() ? lines.get(date).text() : "");
+    }
+
+    /** Returns the index after the headline. Without fields below it, a first paragraph that is prose is the body. */
+    int headlineEnd() {
+        int start = mastheadEnd();
+        if (start == lines.size() || start == field) {
+            return start;
+        }
+        int blockEnd = ExportLines.find(lines, start + 1, ExportLine::afterGap);
+        if (field > start && Math.min(field, blockEnd) <= start + MAX_TITLE_LINES) {
+            return Math.min(field, blockEnd);
+        }
+        int end = wrappedEnd(start);
+        return end > start + MAX_TITLE_LINES
+                        || ExportLines.isProse(lines.get(end - 1).text())
+                ? start
+                : end;
+    }
+
+    /** Old articles have their headline in a field. */
+    private String title() {
+        int label = ExportLines.find(lines, 0, line -> line.text().startsWith("HEADLINE:"));
+        return label < lines.size()
+                ? ExportLines.value(join(label, wrappedEnd(label)))
+                : join(mastheadEnd(), headlineEnd());
+    }
+
+    /** Skips the edition below the date. A Word file has lost the indentation that centres it. */
+    private int mastheadEnd() {
+        int last = Math.max(source, date);
+        int end = last + 1;
+        while (end < lines.size() && end != field) {
+            ExportLine line = lines.get(end);
+            boolean centred = line.isIndented() && end <= last + MAX_MASTHEAD_LINES;
+            boolean attached = lines.get(last).afterGap()
+                    && !line.afterGap()
+                    && ExportLines.find(lines, end, ExportLine::afterGap) < field;
+            if (ExportLines.isLongProse(line.text()) || !(centred || attached || line.matches(EDITION))) {
+                break;
+            }
+            end++;
+        }
+        return end;
+    }
+
+    private int wrappedEnd(int start) {
+        int end = start + 1;
+        while (end < lines.size()
+                && lines.get(end).continues(lines.get(end - 1))
+                && !lines.get(end).startsWith(FIELD)) {
+            end++;
+        }
+        return end;
+    }
+
+    private String join(int from, int to) {
+        return String.join(" ", ExportLine.texts(lines.subList(from, to)));
+    }
+}

@@ -1,0 +1,186 @@
+package org.parasift.io.internal.press;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Reads an article of classic Nexis. It has a counter, a {@link NexisHeader}, fields with labels in capitals, the
+ * body, more fields and a centred copyright. Its lines may be wrapped. A story may start a line
+ * with "CAIRO:" or "SUBJECT:" too, so a field counts only above or below the body.
+ */
+final class NexisLayout {
+    /** The fields that stories do not have. */
+    private static final Pattern CLOSING_FIELD = labels("LOAD-DATE|LANGUAGE|PUBLICATION-TYPE|JOURNAL-CODE"
+            + "|SPRACHE|PUBLICATION-TYP|DATE-CHARGEMENT|LANGUE|TYPE-PUBLICATION|FECHA-CARGA|IDIOMA");
+
+    /** The fields that may precede those. */
+    private static final Pattern INDEX_FIELD = labels("URL|SUBJECT|PERSON|COMPANY|ORGANIZATION|INDUSTRY|GEOGRAPHIC"
+            + "|COUNTRY|STATE|CITY|TICKER|TYPE|DOCUMENT-TYPE|CORRECTION-DATE|GRAPHIC|GRAFIK|GRAPHIQUE|UPDATE");
+
+    private static final Pattern ANY_FIELD = labels("\\p{Lu}[\\p{Lu}-]{1,30}");
+
+    private static final int MAX_COPYRIGHT_LINES = 6;
+
+    private final List<ExportLine> lines;
+    private final List<ExportLine> body = new ArrayList<>();
+
+    /** Creates a reader of the lines below a counter. */
+    private NexisLayout(List<ExportLine> lines) {
+        this.lines = lines;
+    }
+
+    static Optional<ArticleParts> read(List<ExportLine> piece) {
+        for (int i = 0; i < piece.size(); i++) {
+            if (isStart(piece, i)) {
+                return new NexisLayout(piece.subList(i + 1, piece.size())).parts(piece.get(i), piece.subList(0, i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns whether a line is the counter of an article, and not a line of a story such as "Document 1 of 2". */
+    static boolean isStart(List<ExportLine> lines, int index) {
+        if (!lines.get(index).matches(ExportMarkers.PLAIN_COUNTER)) {
+            return lines.get(index).matches(ExportMarkers.NEXIS_COUNTER);
+        }
+        NexisHeader header = new NexisHeader(lines.subList(index + 1, lines.size()));
+        return header.hasDate() || header.hasField();
+    }
+
+    private Optional<ArticleParts> parts(ExportLine counter, List<ExportLine> cover) {
+        NexisHeader header = new NexisHeader(lines);
+        if (!header.hasDate() && !header.hasField()) {
+            return Optional.empty();
+        }
+        int start = readOpeningFields(header.headlineEnd());
+        int end = closingStart(start);
+        body.addAll(lines.subList(start, end));
+        int copyright = copyrightStart(end);
+        readClosingFields(end, copyright);
+        List<ExportLine> outside = new ArrayList<>(ArticleParts.proseIn(cover));
+        outside.addAll(ArticleParts.proseIn(lines.subList(copyright, lines.size()).stream()
+                .filter(line -> !line.isIndented())
+                .toList()));
+
+        boolean hasField = header.hasField() || closingField(start) < lines.size();
+        int signs = 1 + ArticleParts.count(counter.matches(ExportMarkers.NEXIS_COUNTER), header.hasDate(), hasField);
+        return Optional.of(new ArticleParts(header.citation(), body, outside, signs, false));
+    }
+
+    /** Adds the prose among the fields of the header, and returns the index after the last field. */
+    private int readOpeningFields(int from) {
+        List<ExportLine> head = lines.subList(0, Math.min(lines.size(), NexisHeader.MAX_LINES));
+        int index = from;
+        while (index < lines.size()) {
+            int next = ExportLines.find(head, index, line -> line.startsWith(NexisHeader.FIELD));
+            ExportLine line = lines.get(index);
+            boolean fieldFollows = next < head.size();
+            if (line.startsWith(NexisHeader.FIELD)
+                    || line.text().startsWith("BODY:")
+                    || (fieldFollows && line.startsWith(ANY_FIELD) && !isProseUpTo(index, fieldEnd(index)))) {
+                index = readField(index);
+            } else if (fieldFollows && next - index <= NexisHeader.MAX_TITLE_LINES) {
+                // A subheading, or the rest of a byline.
+                if (line.afterGap() || isProseUpTo(index, next)) {
+                    body.add(line);
+                }
+                index++;
+            } else {
+                break;
+            }
+        }
+        return index;
+    }
+
+    private boolean isProseUpTo(int from, int to) {
+        return lines.subList(from, to).stream().anyMatch(line -> ExportLines.isProse(line.text()));
+    }
+
+    /** Returns the index of the first field below the body, or else that of the copyright. */
+    private int closingStart(int from) {
+        int start = closingField(from);
+        if (start == lines.size()) {
+            start = copyrightStart(from);
+        }
+        for (int i = start - 1; i >= Math.max(from, start - NexisHeader.MAX_LINES); i--) {
+            if (isIndexField(i) && fieldEnd(i) == start) {
+                start = i;
+            }
+        }
+        return start;
+    }
+
+    private int closingField(int from) {
+        return ExportLines.find(
+                lines, from, line -> line.startsWith(CLOSING_FIELD) && !ExportLines.isProse(line.text()));
+    }
+
+    private boolean isIndexField(int index) {
+        return lines.get(index).startsWith(INDEX_FIELD)
+                && (ExportLines.isProseField(text(index)) || !isProseUpTo(index, fieldEnd(index)));
+    }
+
+    /** Returns the index of the copyright at the end, or the number of lines. */
+    private int copyrightStart(int from) {
+        int start = Math.max(from, lines.size() - MAX_COPYRIGHT_LINES);
+        return ExportLines.find(
+                lines,
+                start,
+                line -> ExportLines.isCopyright(line.text())
+                        && PressDate.hasYear(line.text())
+                        && !ExportLines.isLongProse(line.text()));
+    }
+
+    /** Adds the captions and corrections below the body, and any paragraph of prose between the fields. */
+    private void readClosingFields(int from, int end) {
+        boolean inProse = false;
+        for (int index = from; index < end; ) {
+            int next = Math.min(end, fieldEnd(index));
+            if (lines.get(index).startsWith(ANY_FIELD) && !(inProse && isCaption(index, next))) {
+                inProse = ExportLines.isProseField(text(index));
+                readField(index);
+            } else if (!lines.get(index).isIndented() && (inProse || isProseUpTo(index, next))) {
+                body.addAll(lines.subList(index, next));
+            }
+            index = next;
+        }
+    }
+
+    /** A further caption may start with "PHOTO:". */
+    private boolean isCaption(int index, int end) {
+        return !ExportLines.isProseField(text(index)) && isProseUpTo(index, end);
+    }
+
+    /** Adds a field to the body if it holds prose, and returns the index after it. */
+    private int readField(int index) {
+        int end = fieldEnd(index);
+        if (ExportLines.isProseField(text(index))) {
+            body.add(lines.get(index).value());
+            body.addAll(lines.subList(index + 1, end));
+        }
+        return end;
+    }
+
+    /** Returns the index after a line and the lines that continue it. */
+    private int fieldEnd(int index) {
+        int end = index + 1;
+        while (end < lines.size() && lines.get(end).continues(lines.get(end - 1)) && !isKnownField(lines.get(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isKnownField(ExportLine line) {
+        return line.startsWith(NexisHeader.FIELD) || line.startsWith(CLOSING_FIELD) || line.startsWith(INDEX_FIELD);
+    }
+
+    private String text(int index) {
+        return lines.get(index).text();
+    }
+
+    private static Pattern labels(String names) {
+        return Pattern.compile("(?:" + names + "):");
+    }
+}

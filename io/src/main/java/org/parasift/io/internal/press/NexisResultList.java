@@ -1,0 +1,30 @@
+package org.parasift.io.internal.press;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Recognizes the list of results that Nexis Uni adds to a download of single files, in any language. */
+final class NexisResultList {
+    /** "Job Number: 17", or "Job Number: = 17". */
+    private static final Pattern JOB = Pattern.compile("\\D{1,40}[:：][\\h=]*+\\d++");
+
+    /** "Documents (25)". */
+    private static final Pattern COUNT = Pattern.compile("\\D{1,30}\\(\\d+\\)");
+
+    private static final Pattern FIRST_RESULT = Pattern.compile("1\\.");
+
+    private static final int MAX_LINES_ABOVE_COUNT = 6;
+    private static final int MAX_RESULT_LENGTH = 300;
+
+    private NexisResultList() {}
+
+    static boolean matches(List<ExportLine> lines) {
+        int job = ExportLines.find(lines, 0, line -> line.matches(JOB));
+        int count = ExportLines.find(lines, job + 1, line -> line.matches(COUNT));
+        return count <= MAX_LINES_ABOVE_COUNT
+                && ExportLines.find(lines, count + 1, line -> line.startsWith(FIRST_RESULT)) < lines.size()
+                && lines.stream()
+                        .noneMatch(line ->
+                                line.text().length() > MAX_RESULT_LENGTH && ExportLines.isSentence(line.text()));
+    }
+}
