@@ -104,7 +104,8 @@ class WordTest {
     @Test
     void aBookmarkTellsTheHeadlineFromACollection() throws IOException {
         String article = "<p><bookmarkStart name='Bookmark_1'/></p>"
-                + paragraphs("Talks", "Example Archive", "The Courier", "March 4, 2031") + section("Body", "One.");
+                + paragraphs("Talks", "Example Archive", "Europe", "The Courier", "March 4, 2031")
+                + section("Body", "One.");
         assertThat(read(word(COVER + article))).containsExactly("in:1|Talks|The Courier|2031-03-04|One./");
     }
 

@@ -111,24 +111,21 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
 
     /** Returns the index of the headline, or that of the source if there is none. */
     private static int headline(List<ExportLine> lines, int first, int source) {
+        int bookmarked = last(first, source, i -> lines.get(i).hasBookmark(ExportMarkers.BOOKMARK));
+        if (bookmarked >= 0) {
+            return bookmarked;
+        }
         IntPredicate startsParagraph = i -> !lines.get(i).formatting().continued();
         int nearest = last(first, source, startsParagraph);
         int farther = last(first, nearest, startsParagraph);
         if (farther < 0) {
             return nearest < 0 ? source : nearest;
         }
-        if (lines.get(nearest).hasBookmark(ExportMarkers.BOOKMARK)) {
-            return nearest;
-        }
         String candidate = lines.get(farther).text();
-        // Without a bookmark, a first line is the headline unless it looks like a note above it.
+        // A first line is the headline unless it looks like a note above it.
         boolean opens =
                 farther == 0 && candidate.length() > lines.get(nearest).text().length() && !candidate.endsWith(".");
-        return opens
-                        || lines.get(farther).hasBookmark(ExportMarkers.BOOKMARK)
-                        || lines.get(nearest).matches(COLLECTION)
-                ? farther
-                : nearest;
+        return opens || lines.get(nearest).matches(COLLECTION) ? farther : nearest;
     }
 
     private static boolean endsMasthead(ExportLine line) {

@@ -31,7 +31,7 @@ final class ProQuestLayout {
     /** The English labels that may begin the index fields. */
     private static final Pattern INDEX_FIELD = Pattern.compile("(?:Subject|Business indexing term|Location|People"
             + "|Company / organization|Identifier / keyword|Classification|Product name|Ethnicity|Lexile score|Title|URL"
-            + "|Publication (?:title|year|date)|ProQuest document ID):");
+            + "|(?:Narrow|Broad) subject|Event|Alternate title|Publication (?:title|year|date)|ProQuest document ID):");
 
     private static final Pattern CAPTION_LABEL = Pattern.compile("CAPTION:");
     private static final Pattern BYLINE = Pattern.compile("(?:Credit|CREDIT):.{0,100}");

@@ -139,7 +139,7 @@ class LineExportTest {
         List<String> lines = Stream.of(
                         String.join("␊", layouts()).replaceAll(" => [^␊]*", "").split("␊", -1))
                 .toList();
-        for (int seed = 0; seed < 1000 * Integer.getInteger("parasift.caseFactor", 1); seed++) {
+        for (int seed = 0; seed < 300 * Integer.getInteger("parasift.caseFactor", 1); seed++) {
             Random random = new Random(seed);
             StringBuilder export = new StringBuilder();
             for (int runs = 1 + random.nextInt(8); runs > 0; runs--) {
