@@ -71,6 +71,11 @@ class RtfTest {
     }
 
     @Test
+    void aNoteBetweenNumbersKeepsThemApart() throws IOException {
+        assertThat(read(rtf("In 2031{\\footnote Note}300 left"))).containsExactly("In 2031 300 left\n");
+    }
+
+    @Test
     void whatIsNotReadIsReported() throws IOException {
         assertThat(read(rtf("60{\\super\\chftn}{\\footnote Note} {\\f2\\'82}"))).containsExactly("60 \uFFFD\n");
         assertThat(warnings)

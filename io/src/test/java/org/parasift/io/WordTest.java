@@ -154,6 +154,12 @@ class WordTest {
     }
 
     @Test
+    void aNoteBetweenNumbersKeepsThemApart() throws IOException {
+        assertThat(read(word("<p><t>In 2031</t><footnoteReference/><t>300 left</t><footnoteReference/><t>.</t></p>")))
+                .containsExactly("In 2031 300 left./");
+    }
+
+    @Test
     void unreadNotesAreReported() throws IOException {
         assertThat(read(word("<p><t>One.</t><footnoteReference/><footnoteReference/></p>")))
                 .containsExactly("One./");

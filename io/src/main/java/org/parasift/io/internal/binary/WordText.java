@@ -38,6 +38,7 @@ final class WordText {
     private RunFormat format = RunFormat.PLAIN;
     private boolean ruled;
     private boolean afterArgument;
+    private boolean afterNote;
     private long size;
 
     WordText(long largestRecord, Consumer<String> warnings) {
@@ -48,6 +49,12 @@ final class WordText {
     void append(String text, RunFormat textFormat) throws IOException {
         if (text.isEmpty()) {
             return;
+        }
+        // The mark of a note was all that separated two numbers: 2019¹300
+        boolean joinsNumbers = afterNote && Character.isDigit(text.charAt(0)) && endsWithDigit();
+        afterNote = false;
+        if (joinsNumbers) {
+            append(" ", RunFormat.PLAIN);
         }
         reserve(text.length());
         if (!textFormat.equals(format)) {
@@ -118,6 +125,7 @@ final class WordText {
 
     void skipNote() {
         warnings.accept("footnotes and endnotes were not read");
+        afterNote = true;
     }
 
     void addBookmark(String name) throws IOException {
@@ -173,6 +181,11 @@ final class WordText {
 
     static IOException tooLarge(long largestRecord) {
         return new IOException("a text of more than " + largestRecord + " bytes (see --largest-record)");
+    }
+
+    private boolean endsWithDigit() {
+        StringBuilder text = run.isEmpty() ? paragraph : run;
+        return !text.isEmpty() && Character.isDigit(text.charAt(text.length() - 1));
     }
 
     private void endRun(char after) {
