@@ -1,6 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -23,7 +24,8 @@ final class ArticleBoundaries {
     /** Returns pieces that add up to the lines. */
     static List<List<ExportLine>> split(List<ExportLine> lines) {
         ArticleBoundaries boundaries = new ArticleBoundaries(lines);
-        for (int i = 0; i < lines.size(); i++) {
+        BitSet texts = ProQuestSections.fullTexts(lines);
+        for (int i = texts.nextClearBit(0); i < lines.size(); i = texts.nextClearBit(i + 1)) {
             boundaries.visit(i);
         }
         boundaries.attachTrailer();

@@ -40,13 +40,18 @@ record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> o
             if (i > 0 && !cover.get(i).continues(cover.get(i - 1))) {
                 start = i;
             }
-            if (ExportLines.isForeignProse(cover.get(i).text())
-                    && !ExportLines.isListItem(cover.get(start).text())) {
+            if (ExportLines.isForeignProse(cover.get(i).text(), cover.get(start).text())) {
                 prose.addAll(cover.subList(start, i + 1));
                 start = i + 1;
             }
         }
         return prose;
+    }
+
+    /** Returns these parts with more prose outside the article. */
+    ArticleParts withOutside(List<ExportLine> prose) {
+        return new ArticleParts(
+                citation, body, Stream.concat(outside.stream(), prose.stream()).toList(), signs, spaced);
     }
 
     /** Returns the body and the prose around it, in the order of a text file. */

@@ -13,6 +13,10 @@ final class ExportLines {
     private static final Pattern COPYRIGHT = Pattern.compile("(?i)copyright\\b|©|\\(c\\) ");
     private static final Pattern FIELD = Pattern.compile("\\p{L}[\\p{L}\\p{M}\\h/()'’-]{0,39}[:：](?!//)");
     private static final Pattern SENTENCE_END = Pattern.compile("(?:[\\p{Ll}\\p{Lo}]{2}[.!?]|[。！？])[\"'”“’»」]?$");
+
+    /** The end of a sentence in a script that has no capitals. */
+    private static final Pattern STATEMENT_END = Pattern.compile("(?:\\p{Lo}{2}[.!?]|[。！？])[\"'”“’»」]?$");
+
     private static final Pattern WHITESPACE = Pattern.compile("[\\h\\v]+");
 
     /** The Nexis fields that hold text of the publication, such as its lead and captions. */
@@ -20,12 +24,19 @@ final class ExportLines {
             "(?i)highlight|encart|abstract|body|texte?|full text" + "|graphic|grafik|graphique|correction|korrektur");
 
     private static final Pattern FINAL_PUNCTUATION = Pattern.compile("[.!?…]\\h?[\"'”“’»]?$");
-    private static final Pattern LIST_ITEM = Pattern.compile("\\d{1,4}[.)]\\h|[•·]");
+    private static final Pattern LOWER_CASE_WORD = Pattern.compile("(?<=\\h)\\p{Ll}");
+    private static final Pattern LIST_MARKER = Pattern.compile("\\d{1,4}[.)]\\h|[•·]");
 
-    /** A database's legal notice, or a citation or an excerpt in its list of results. */
-    private static final Pattern COVER_LINE =
-            Pattern.compile("(?i)©|copyright (?:\\d|owner)|rights reserved|^(?:distributed|provided) by "
-                    + "|ProQuest|/docview/|(?:\\.\\.|…)$");
+    /** The wording of a legal notice, unlike a sentence about copyright. */
+    private static final Pattern NOTICE = Pattern.compile("(?iu)^[©ⓒ]|(?:copyright|[©ⓒ]|\\(c\\))\\W{0,5}\\d{4}"
+            + "|copyright (?:[©ⓒ]|\\(c\\)|owner)|rights reserved|rechte vorbeh|tous droits|droits réservés");
+
+    /** A database's own sentences, or a citation or an excerpt in its list of results. */
+    private static final Pattern COVER_LINE = Pattern.compile(
+            "(?i)^(?:distributed|provided) by " + "|ProQuest LLC|contact ProQuest|/docview/|^•\t|(?:\\.\\.|…)$");
+
+    /** More words in lower case than a name or a date has. */
+    private static final int MIN_WORDS_OF_RUNNING_TEXT = 6;
 
     private static final int MAX_NAME_LENGTH = 80;
     private static final int MIN_STORY_LENGTH = 200;
@@ -41,14 +52,39 @@ final class ExportLines {
         return COPYRIGHT.matcher(line).lookingAt();
     }
 
-    /** Returns whether a line ends as a sentence does, unlike a name or a list of subjects. */
+    /** Returns whether a line is a legal notice, unlike "Copyright talks collapsed in 2009". */
+    static boolean isNotice(String line) {
+        return NOTICE.matcher(line).find() || (isCopyright(line) && lowerCaseWords(line) < 2);
+    }
+
+    /** Returns whether a line ends as a sentence does, unlike a date or a list of subjects. */
     static boolean isSentence(String line) {
         return SENTENCE_END.matcher(line).find();
     }
 
-    /** Returns whether a line is a sentence, or a long line with any final punctuation, such as "… de l'ONU ?". */
+    /**
+     * Returns whether a line is a sentence and cannot be a name: "It rose 12%.", but not "Courier Inc.". Such a line is
+     * never a field, a source or part of a cover page, unless the layout proves it.
+     */
+    static boolean isStatement(String line) {
+        return STATEMENT_END.matcher(line).find()
+                || (FINAL_PUNCTUATION.matcher(line).find() && lowerCaseWords(line) > 0);
+    }
+
+    /** Returns whether a line reads as part of a sentence, with or without its end. */
+    static boolean isRunningText(String line) {
+        return isStatement(line) || lowerCaseWords(line) >= MIN_WORDS_OF_RUNNING_TEXT;
+    }
+
+    /** Counts the words after the first that start in lower case. */
+    private static long lowerCaseWords(String line) {
+        return LOWER_CASE_WORD.matcher(line).results().count();
+    }
+
+    /** Returns whether a line may be a sentence. A long line needs only final punctuation. */
     static boolean isProse(String line) {
         return isSentence(line)
+                || isStatement(line)
                 || (line.length() > MAX_NAME_LENGTH
                         && FINAL_PUNCTUATION.matcher(line).find());
     }
@@ -58,15 +94,31 @@ final class ExportLines {
         return line.length() > MAX_NAME_LENGTH && isProse(line);
     }
 
-    /** Returns whether a line on a cover page is prose that the database did not put there. Not all scripts end sentences. */
-    static boolean isForeignProse(String line) {
-        boolean isRow = isField(line) || line.contains("|") || line.contains("\t");
-        boolean prose = isRow ? isLongProse(line) : isProse(line) || line.length() > MIN_STORY_LENGTH;
-        return prose && !isListItem(line) && !COVER_LINE.matcher(line).find();
+    /**
+     * Returns whether a line on a cover page is prose that the database did not put there. Not all scripts end sentences.
+     *
+     * @param first the line with which its paragraph starts, which may be the same
+     */
+    static boolean isForeignProse(String line, String first) {
+        if (isNotice(line) || COVER_LINE.matcher(line).find()) {
+            return false;
+        }
+        // A list of results has headlines, which do not end with a full stop.
+        if (LIST_MARKER.matcher(first).lookingAt()) {
+            return line.endsWith(".") && isStatement(line);
+        }
+        if (line.contains("|") || line.contains("\t")) {
+            return isLongProse(line);
+        }
+        if (isField(line)) {
+            return isLongProse(line) || isStatement(value(line));
+        }
+        return isProse(line) || line.length() > MIN_STORY_LENGTH || (!isField(first) && isRunningText(line));
     }
 
-    static boolean isListItem(String line) {
-        return LIST_ITEM.matcher(line).lookingAt();
+    static String withoutListMarker(String line) {
+        Matcher marker = LIST_MARKER.matcher(line);
+        return oneLine(marker.lookingAt() ? line.substring(marker.end()) : line);
     }
 
     /** Returns whether the prose outside some articles is a text of its own, which only quotes them. */

@@ -10,8 +10,8 @@ final class ExportMarkers {
     static final String ACCESSION_NUMBER = "[A-Za-z0-9]{7,8}\\d{8}[A-Za-z0-9]{8,10}";
 
     /** Nexis's first line, in a word order that ordinary texts do not use. */
-    static final Pattern NEXIS_COUNTER =
-            Pattern.compile("(?i)(?:FOCUS - )?\\d+ (?:of|von|de|di|van) \\d+ do[ck]ument(?:s|en?|os|i)?");
+    static final Pattern NEXIS_COUNTER = Pattern.compile(
+            "(?i)(?:FOCUS - )?\\d[\\d,.]*+ (?:of|von|de|di|van) \\d[\\d,.]*+ do[ck]ument(?:s|en?|os|i)?");
 
     /** Nexis's first line in other languages. A story may number its documents in this way too. */
     static final Pattern PLAIN_COUNTER = Pattern.compile("(?i)do[ck]umento? \\d+ (?:of|von|de|sur|di|van) \\d+");

@@ -9,6 +9,11 @@ import java.util.regex.Pattern;
  */
 final class FactivaHeader {
     static final Pattern WORD_COUNT = Pattern.compile("\\d[\\d,.'\\h]*+\\p{L}\\D{0,11}");
+
+    /** A count with a known word for "words", unlike "12 killed". */
+    static final Pattern NAMED_WORD_COUNT = Pattern.compile("(?iu)\\d[\\d,.'\\h]*+"
+            + "(?:words?|wörter|mots|palabras|parole|palavras|woorden|ord|słów|слов[ао]?|語|字|단어)");
+
     static final Pattern TIME = Pattern.compile("\\D{0,5}\\d\\d?[:.h時时시]\\h?\\d\\d.{0,15}");
 
     private FactivaHeader() {}

@@ -20,7 +20,7 @@ final class FactivaHtml {
 
     private static final Pattern START = Pattern.compile("(?=<div class=[\"']article [a-zA-Z-]{2,5}Article[\"'])");
 
-    /** The column of results on Factiva's own page, around which there is only its interface. */
+    /** The column of results on Factiva's own page. */
     private static final Pattern OWN_PAGE = Pattern.compile("id=[\"']?contentLeft\\b");
 
     private static final Pattern ACCESSION_NUMBER = Pattern.compile(ExportMarkers.ACCESSION_NUMBER);
@@ -48,9 +48,10 @@ final class FactivaHtml {
             // An unclosed tag puts the later articles inside an earlier one.
             own.forEach(Element::remove);
             otherChars += page.text().length();
-            if (!isOwnPage) {
-                ExportHtml.proseIn(page.outerHtml()).forEach(outside);
-            }
+            // Factiva's own page has long lines that are not sentences, such as the query.
+            ExportHtml.proseIn(page.outerHtml()).stream()
+                    .filter(line -> !isOwnPage || ExportLines.isStatement(line))
+                    .forEach(outside);
             for (Element article : own) {
                 String text = article.text();
                 articleChars += text.length();

@@ -1,6 +1,5 @@
 package org.parasift.io.internal.press;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -13,8 +12,7 @@ import java.util.stream.IntStream;
  */
 final class FactivaLayout {
     private static final Pattern BYLINE = Pattern.compile("(?iu:By|Von|Par|Por|Di|Door)\\h\\p{Lu}");
-    private static final Pattern CREDIT =
-            Pattern.compile("(?iu)copyright|[©ⓒ]|\\(c\\)|rights reserved|rechte vorbeh|droits");
+    private static final Pattern CREDIT = Pattern.compile("(?iu)copyright|[©ⓒ]|\\(c\\)|droits");
     private static final Pattern LANGUAGE =
             Pattern.compile("(?iu)english|englisch|anglais|inglés|german|deutsch|french|français|spanish|español");
 
@@ -43,15 +41,27 @@ final class FactivaLayout {
                 .filter(line -> !isPageFooter(line))
                 .toList();
         int markers = end < piece.size() ? 2 : 0;
+        List<ExportLine> notes = ArticleParts.proseIn(piece.subList(end, piece.size())).stream()
+                .filter(line -> ExportLines.isRunningText(line.text()) || ExportLines.isLongProse(line.text()))
+                .toList();
         return FactivaFields.read(lines, markers)
-                .or(() -> dateIndex(lines, markers > 0).map(date -> parts(lines, date, markers)));
+                .or(() -> dateIndex(lines, markers > 0).map(date -> parts(lines, date, markers)))
+                .map(parts -> parts.withOutside(notes));
     }
 
-    /** Returns whether a line is a word count, with a date and a copyright below it. */
+    /** Returns whether a line counts words, with a date, a source and a copyright below it. */
     static boolean isHeader(List<ExportLine> lines, int index) {
-        return isWordCount(lines, index)
-                && lines.subList(index, Math.min(lines.size(), index + MAX_LINES_BELOW_DATE)).stream()
-                        .anyMatch(line -> ExportLines.isCopyright(line.text()));
+        if (!lines.get(index).matches(FactivaHeader.NAMED_WORD_COUNT) || !isWordCount(lines, index)) {
+            return false;
+        }
+        List<String> header =
+                ExportLine.texts(lines.subList(index, Math.min(lines.size(), index + MAX_LINES_BELOW_DATE)));
+        return isSource(ExportLines.at(header, FactivaHeader.sourceIndex(header, 1)))
+                && header.stream().anyMatch(ExportLines::isCopyright);
+    }
+
+    private static boolean isSource(String line) {
+        return !ExportLines.isStatement(line) && !ExportLines.isNotice(line);
     }
 
     /**
@@ -116,21 +126,20 @@ final class FactivaLayout {
         int headline = headline(lines, count);
         List<String> texts = ExportLine.texts(lines);
         int source = FactivaHeader.sourceIndex(texts, date);
+        boolean hasSource = source < texts.size() && isSource(texts.get(source));
         Citation citation = new Citation(
-                headline < count ? texts.get(headline) : "", ExportLines.at(texts, source), texts.get(date));
+                headline < count ? texts.get(headline) : "", hasSource ? texts.get(source) : "", texts.get(date));
 
-        List<ExportLine> body = new ArrayList<>(lines.subList(headerEnd(lines, date, source), lines.size()));
-        while (body.size() > 1 && isClosingField(body.get(body.size() - 1), citation.source())) {
-            body.remove(body.size() - 1);
-        }
+        int start = headerEnd(lines, date, hasSource ? source + 1 : source);
+        List<ExportLine> body = withoutClosingFields(lines.subList(start, lines.size()), citation.source());
         int signs = markers + 1 + ArticleParts.count(isHeader(lines, count));
         return new ArticleParts(citation, body, ArticleParts.proseIn(lines.subList(0, headline)), signs, false);
     }
 
     /** Returns the index of the body. A short line belongs to the header only if a sign of its end follows. */
-    private static int headerEnd(List<ExportLine> lines, int date, int source) {
+    private static int headerEnd(List<ExportLine> lines, int date, int belowSource) {
         boolean compact = isCompact(lines, date);
-        int end = Math.min(lines.size(), source + 1);
+        int end = belowSource;
         boolean credited = false;
         for (int i = end; i < Math.min(lines.size(), date + MAX_LINES_BELOW_DATE); i++) {
             ExportLine line = lines.get(i);
@@ -138,13 +147,16 @@ final class FactivaLayout {
                 return i;
             }
             // In a compact header, any line below the language is the copyright.
-            boolean isCredit = ExportLines.isCopyright(line.text())
-                    || (CREDIT.matcher(line.text()).find() && (compact || !ExportLines.isLongProse(line.text())))
+            boolean isCredit = (ExportLines.isNotice(line.text())
+                            && (compact
+                                    || ExportLines.isCopyright(line.text())
+                                    || !ExportLines.isLongProse(line.text())))
+                    || (CREDIT.matcher(line.text()).find() && !ExportLines.isRunningText(line.text()))
                     || (compact && lines.get(i - 1).matches(LANGUAGE) && isGapBelow(lines, i));
             if (isCredit || line.matches(LANGUAGE)) {
                 end = i + 1;
                 credited |= isCredit;
-            } else if (credited || ExportLines.isLongProse(line.text())) {
+            } else if (credited || ExportLines.isStatement(line.text()) || ExportLines.isLongProse(line.text())) {
                 break;
             }
         }
@@ -177,8 +189,24 @@ final class FactivaLayout {
         return !line.text().startsWith("•");
     }
 
-    private static boolean isClosingField(ExportLine line, String source) {
-        return line.matches(PUBLISHER) || line.text().equals(source) || line.startsWith(CODES);
+    /** Leaves out the index terms and one publisher. A name that ends a list of names belongs to the story. */
+    private static List<ExportLine> withoutClosingFields(List<ExportLine> lines, String source) {
+        List<ExportLine> body = withoutCodes(lines);
+        if (body.size() < 2) {
+            return body;
+        }
+        ExportLine last = body.get(body.size() - 1);
+        boolean endsList = !last.afterGap() && body.get(body.size() - 2).matches(PUBLISHER);
+        boolean isPublisher = last.text().equals(source) || (last.matches(PUBLISHER) && !endsList);
+        return isPublisher ? withoutCodes(body.subList(0, body.size() - 1)) : body;
+    }
+
+    private static List<ExportLine> withoutCodes(List<ExportLine> lines) {
+        int end = lines.size();
+        while (end > 1 && lines.get(end - 1).startsWith(CODES)) {
+            end--;
+        }
+        return lines.subList(0, end);
     }
 
     private static Optional<Integer> first(int end, IntPredicate test) {

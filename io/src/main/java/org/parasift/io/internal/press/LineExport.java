@@ -20,7 +20,7 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
             List.of(ProQuestLayout::read, NexisLayout::read, FactivaLayout::read, NexisUniLayout::read);
 
     /** A piece with fewer signs keeps all its lines. Several pieces with this many are an export. */
-    private static final int SIGNS_OF_ARTICLE = 2;
+    static final int SIGNS_OF_ARTICLE = 2;
 
     /** One piece with this many signs is an export. */
     private static final int SIGNS_OF_EXPORT = 3;
@@ -75,7 +75,8 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
         Set<String> titles = articles.stream()
                 .map(article -> ExportLines.oneLine(article.citation().title()))
                 .collect(Collectors.toSet());
-        prose.removeIf(line -> titles.contains(ExportLines.oneLine(line)));
+        prose.removeIf(line ->
+                titles.contains(ExportLines.oneLine(line)) || titles.contains(ExportLines.withoutListMarker(line)));
         return prose;
     }
 }

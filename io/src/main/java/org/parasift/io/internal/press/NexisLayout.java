@@ -19,6 +19,7 @@ final class NexisLayout {
     private static final Pattern INDEX_FIELD = labels("URL|SUBJECT|PERSON|COMPANY|ORGANIZATION|INDUSTRY|GEOGRAPHIC"
             + "|COUNTRY|STATE|CITY|TICKER|TYPE|DOCUMENT-TYPE|CORRECTION-DATE|GRAPHIC|GRAFIK|GRAPHIQUE|UPDATE");
 
+    private static final Pattern BYLINE = labels("BYLINE|AUTOR|AUTEUR");
     private static final Pattern ANY_FIELD = labels("\\p{Lu}[\\p{Lu}-]{1,30}");
 
     private static final int MAX_COPYRIGHT_LINES = 6;
@@ -65,7 +66,9 @@ final class NexisLayout {
                 .toList()));
 
         boolean hasField = header.hasField() || closingField(start) < lines.size();
-        int signs = 1 + ArticleParts.count(counter.matches(ExportMarkers.NEXIS_COUNTER), header.hasDate(), hasField);
+        boolean hasOwnCounter = counter.matches(ExportMarkers.NEXIS_COUNTER);
+        // A collection of letters may have a plain counter and a date too.
+        int signs = hasOwnCounter || hasField ? 1 + ArticleParts.count(hasOwnCounter, header.hasDate(), hasField) : 1;
         return Optional.of(new ArticleParts(header.citation(), body, outside, signs, false));
     }
 
@@ -80,7 +83,9 @@ final class NexisLayout {
             if (line.startsWith(NexisHeader.FIELD)
                     || line.text().startsWith("BODY:")
                     || (fieldFollows && line.startsWith(ANY_FIELD) && !isProseUpTo(index, fieldEnd(index)))) {
-                index = readField(index);
+                int end = fieldEnd(index);
+                readField(index, end);
+                index = end;
             } else if (fieldFollows && next - index <= NexisHeader.MAX_TITLE_LINES) {
                 // A subheading, or the rest of a byline.
                 if (line.afterGap() || isProseUpTo(index, next)) {
@@ -113,8 +118,15 @@ final class NexisLayout {
     }
 
     private int closingField(int from) {
-        return ExportLines.find(
-                lines, from, line -> line.startsWith(CLOSING_FIELD) && !ExportLines.isProse(line.text()));
+        for (int i = from; i < lines.size(); i++) {
+            if (lines.get(i).startsWith(CLOSING_FIELD)
+                    && !ExportLines.isProse(text(i))
+                    && !ExportLines.isRunningText(text(i))
+                    && !holdsSentence(i, fieldEnd(i))) {
+                return i;
+            }
+        }
+        return lines.size();
     }
 
     private boolean isIndexField(int index) {
@@ -129,6 +141,7 @@ final class NexisLayout {
                 lines,
                 start,
                 line -> ExportLines.isCopyright(line.text())
+                        && ExportLines.isNotice(line.text())
                         && PressDate.hasYear(line.text())
                         && !ExportLines.isLongProse(line.text()));
     }
@@ -140,7 +153,7 @@ final class NexisLayout {
             int next = Math.min(end, fieldEnd(index));
             if (lines.get(index).startsWith(ANY_FIELD) && !(inProse && isCaption(index, next))) {
                 inProse = ExportLines.isProseField(text(index));
-                readField(index);
+                readField(index, next);
             } else if (!lines.get(index).isIndented() && (inProse || isProseUpTo(index, next))) {
                 body.addAll(lines.subList(index, next));
             }
@@ -153,14 +166,24 @@ final class NexisLayout {
         return !ExportLines.isProseField(text(index)) && isProseUpTo(index, end);
     }
 
-    /** Adds a field to the body if it holds prose, and returns the index after it. */
-    private int readField(int index) {
-        int end = fieldEnd(index);
+    /** Adds a field to the body if it holds prose. A sentence keeps its label, which may be the story's own. */
+    private void readField(int index, int end) {
         if (ExportLines.isProseField(text(index))) {
             body.add(lines.get(index).value());
             body.addAll(lines.subList(index + 1, end));
+        } else if (!isCitation(index, end) && holdsSentence(index, end)) {
+            body.addAll(lines.subList(index, end));
         }
-        return end;
+    }
+
+    /** A headline or a byline may be a sentence, but a further line below a byline may be the story. */
+    private boolean isCitation(int index, int end) {
+        return text(index).startsWith("HEADLINE:") || (lines.get(index).startsWith(BYLINE) && end == index + 1);
+    }
+
+    private boolean holdsSentence(int from, int to) {
+        String text = String.join(" ", ExportLine.texts(lines.subList(from, to)));
+        return ExportLines.isStatement(ExportLines.value(text)) && !ExportLines.isNotice(text);
     }
 
     /** Returns the index after a line and the lines that continue it. */

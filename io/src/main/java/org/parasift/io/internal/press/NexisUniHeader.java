@@ -54,6 +54,10 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
         return line.startsWith(FIELD) || line.matches(LENGTH);
     }
 
+    static boolean isLength(ExportLine line) {
+        return line.text().startsWith("Length:") || line.matches(LENGTH);
+    }
+
     /** Returns whether this begins an article even in the middle of another one. */
     boolean isUnmistakable() {
         return hasField || (hasBookmark && !citation.date().isEmpty());

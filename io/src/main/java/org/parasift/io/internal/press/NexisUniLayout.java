@@ -71,11 +71,18 @@ final class NexisUniLayout {
         boolean hasLoadDate = lines.stream().anyMatch(line -> line.startsWith(ExportMarkers.LOAD_DATE));
         int markers = ArticleParts.count(hasEnd, header.hasBookmark(), hasLoadDate);
         int signs = ArticleParts.count(!header.citation().date().isEmpty(), header.hasField(), hasBody);
-        // An essay may have a date, a length and a heading "Body" too.
+        // An essay may have a date, a length and a heading "Body" too, and a memo a date, a section and the last line.
+        boolean isMemo = !hasBody
+                && !header.hasBookmark()
+                && !hasLoadDate
+                && lines.subList(header.end(), heading).stream().noneMatch(NexisUniHeader::isLength);
+        if (isMemo) {
+            return ArticleParts.unknown(lines);
+        }
         return new ArticleParts(
                 header.citation(),
                 body,
-                ArticleParts.proseIn(lines.subList(0, header.headline())),
+                NexisResultList.proseIn(lines.subList(0, header.headline())),
                 markers == 0 || signs == 0 ? signs - 1 : signs + markers,
                 true);
     }
@@ -84,6 +91,7 @@ final class NexisUniLayout {
     private static List<ExportLine> proseInHeader(List<ExportLine> lines, boolean hasBody) {
         List<ExportLine> prose = new ArrayList<>();
         boolean inProse = false;
+        boolean inStory = false;
         for (int i = 0; i < lines.size(); i++) {
             ExportLine line = lines.get(i);
             if (ExportLines.isProseField(line.text()) || isLead(line)) {
@@ -95,7 +103,8 @@ final class NexisUniLayout {
                 inProse = false;
             } else if (i == 0 || !line.formatting().continued()) {
                 boolean wrapped = inProse && line.continues(lines.get(i - 1));
-                inProse = wrapped || !hasBody || ExportLines.isProse(line.text());
+                inStory |= !wrapped && ExportLines.isStatement(line.text());
+                inProse = wrapped || inStory || !hasBody || ExportLines.isProse(line.text());
             }
             if (inProse) {
                 prose.add(line);
@@ -123,13 +132,17 @@ final class NexisUniLayout {
             // The story may have a subheading with this name.
             return !lines.isEmpty()
                     && ExportLines.isField(lines.get(0).text())
-                    && lines.stream()
-                            .noneMatch(line -> !ExportLines.isField(line.text())
-                                    && !line.formatting().continued()
-                                    && ExportLines.isProse(line.text())
-                                    && !isCredit(line));
+                    && lines.stream().noneMatch(NexisUniLayout::isStory);
         }
         return !first && lines.stream().allMatch(line -> isField(line) && !isLead(line));
+    }
+
+    /** Returns whether a line among index fields is a sentence, with or without a label such as "Secret:". */
+    private static boolean isStory(ExportLine line) {
+        boolean isSentence = ExportLines.isField(line.text())
+                ? !isField(line) && ExportLines.isStatement(line.value().text())
+                : ExportLines.isProse(line.text());
+        return isSentence && !line.formatting().continued() && !isCredit(line);
     }
 
     /** Returns whether a field of the header holds prose, whatever the language of its label. */

@@ -1,6 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -9,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * Reads an article of ProQuest. It has a headline, fields such as the author, links and abstract, the full text, and
- * index fields. The abstract is mostly an excerpt, so it is the body only if there is no full text.
+ * index fields. The abstract is mostly an excerpt, so it is read only if the full text is missing or shorter.
  */
 final class ProQuestLayout {
     private static final Pattern COUNTER =
@@ -28,20 +29,10 @@ final class ProQuestLayout {
             Pattern.compile("(?i)ProQuest document link|https?://(?=\\S*?/docview/)\\S++"
                     + "|Enlarge this image\\.|(?:None|Not) available\\.?|Word count: \\d++|Full text|Details");
 
-    /** The English labels that may begin the index fields. */
-    private static final Pattern INDEX_FIELD = Pattern.compile("(?:Subject|Business indexing term|Location|People"
-            + "|Company / organization|Identifier / keyword|Classification|Product name|Ethnicity|Lexile score|Title|URL"
-            + "|(?:Narrow|Broad) subject|Event|Alternate title|Publication (?:title|year|date)|ProQuest document ID):");
-
     private static final Pattern CAPTION_LABEL = Pattern.compile("CAPTION:");
     private static final Pattern BYLINE = Pattern.compile("(?:Credit|CREDIT):.{0,100}");
 
-    /** The lines at the end of a text that look like fields. */
-    private static final Pattern CAPTION = Pattern.compile("(?i)(?:caption|credit|illustration|photo)\\b");
-
     private static final int MAX_LINES_BELOW_TITLE = 3;
-    private static final int MAX_VALUE_LINES = 6;
-    private static final int MAX_TERM_LENGTH = 20;
 
     private ProQuestLayout() {}
 
@@ -53,15 +44,18 @@ final class ProQuestLayout {
         if (sign < 0) {
             return Optional.empty();
         }
-        int rule = ExportLines.findLast(piece.subList(0, sign), ProQuestSections::isRule);
-        int end = ExportLines.find(piece, sign, ProQuestSections::isRule);
+        BitSet texts = ProQuestSections.fullTexts(piece);
+        int start = texts.isEmpty() ? sign : Math.min(sign, texts.nextSetBit(0));
+        int rule = ExportLines.findLast(piece.subList(0, start), ProQuestSections::isRule);
+        int end = ExportLines.find(piece, Math.max(sign, texts.length()), ProQuestSections::isRule);
         int title = titleIndex(piece.subList(0, end), rule, sign);
         boolean hasTitle = title < sign && !isText(piece.get(title));
         List<ExportLine> lines = piece.subList(hasTitle ? title + 1 : title, end);
 
         int label = ExportLines.find(lines, 0, line -> line.startsWith(FULL_TEXT));
-        int anchor = indexAnchor(lines);
-        List<ExportLine> body = body(lines, label, anchor);
+        int anchor = ProQuestIndex.anchor(lines);
+        String headline = hasTitle ? piece.get(title).text() : "";
+        List<ExportLine> body = body(lines, label, anchor, headline);
         List<ExportLine> outside = new ArrayList<>(ArticleParts.proseIn(piece.subList(0, title)));
         if (anchor < lines.size() && (label < anchor || label == lines.size())) {
             outside.addAll(ArticleParts.proseIn(withoutFields(lines.subList(anchor, lines.size()))));
@@ -69,13 +63,18 @@ final class ProQuestLayout {
         outside.addAll(ArticleParts.proseIn(piece.subList(end, piece.size())));
 
         boolean hasId = IntStream.range(0, lines.size()).anyMatch(i -> ProQuestSections.isId(lines, i));
-        Citation citation = ProQuestCitation.below(hasTitle ? piece.get(title).text() : "", ExportLine.texts(lines));
+        Citation citation = ProQuestCitation.below(headline, ExportLine.texts(lines));
         int signs = 1
                 + ArticleParts.count(
                         rule >= 0,
                         hasId,
                         label < lines.size(),
                         !citation.source().isEmpty());
+        // A reading list may have a rule, an address and "Full text:" too, so one such section is not an export.
+        boolean hasCounter = title > 0 && piece.get(title - 1).matches(COUNTER);
+        if (!hasId && !hasCounter && citation.source().isEmpty()) {
+            signs = Math.min(signs, LineExport.SIGNS_OF_ARTICLE);
+        }
         // A record without any text would fail, although the database lists it.
         return Optional.of(new ArticleParts(
                 citation,
@@ -98,6 +97,15 @@ final class ProQuestLayout {
         return header - (ProQuestCitation.isInfo(lines.get(header - 1).text()) ? 2 : 1);
     }
 
+    static boolean isFullText(ExportLine line) {
+        return line.startsWith(FULL_TEXT);
+    }
+
+    /** Returns whether a line is an article's counter, or a field between its headline and its text. */
+    static boolean isInHeader(ExportLine line) {
+        return line.matches(COUNTER) || isHeaderField(line);
+    }
+
     private static boolean isText(ExportLine line) {
         return line.startsWith(FULL_TEXT) && ExportLines.isProse(line.text());
     }
@@ -109,29 +117,36 @@ final class ProQuestLayout {
                 || line.matches(OWN_LINE);
     }
 
-    /** Returns the index of a line that is certainly an index field, or the number of lines. */
-    private static int indexAnchor(List<ExportLine> lines) {
-        for (int i = lines.size() - 1; i >= 0; i--) {
-            if (ProQuestSections.isId(lines, i)) {
-                return i;
-            }
-        }
-        int field = ExportLines.findLast(lines, line -> ProQuestCitation.isPublicationField(line.text()));
-        return field < 0 ? lines.size() : field;
-    }
-
-    private static List<ExportLine> body(List<ExportLine> lines, int label, int anchor) {
+    private static List<ExportLine> body(List<ExportLine> lines, int label, int anchor, String title) {
         List<ExportLine> body = new ArrayList<>();
         if (label < lines.size()) {
-            int end = label < anchor ? indexStart(lines, label + 1, anchor) : lines.size();
+            int end = label < anchor ? ProQuestIndex.start(lines, label + 1, anchor, title) : lines.size();
             body.add(withoutLabel(lines.get(label), FULL_TEXT));
             lines.subList(label + 1, end).forEach(line -> body.add(withoutLabel(line, CAPTION_LABEL)));
             body.removeIf(ProQuestLayout::isOwnLine);
-            if (body.size() > 1 && body.get(body.size() - 1).matches(BYLINE)) {
+            if (body.size() > 1 && isByline(body.get(body.size() - 1))) {
                 body.remove(body.size() - 1);
             }
         }
-        return body.isEmpty() ? unlabelledBody(lines.subList(0, Math.min(label, indexStart(lines, 0, anchor)))) : body;
+        List<ExportLine> header = lines.subList(0, Math.min(label, ProQuestIndex.start(lines, 0, anchor, title)));
+        if (body.isEmpty()) {
+            return unlabelledBody(header);
+        }
+        // An abstract that is longer than the full text is no excerpt of it.
+        int summaryStart = ExportLines.find(header, 0, line -> line.startsWith(ABSTRACT));
+        List<ExportLine> summary = unlabelledBody(header.subList(summaryStart, header.size()));
+        if (length(summary) > length(body)) {
+            body.addAll(0, summary);
+        }
+        return body;
+    }
+
+    private static boolean isByline(ExportLine line) {
+        return line.matches(BYLINE) && !ExportLines.isStatement(line.value().text());
+    }
+
+    private static long length(List<ExportLine> lines) {
+        return lines.stream().mapToLong(line -> line.text().length()).sum();
     }
 
     /** Returns an abstract, or a text whose label is unknown or lost. */
@@ -141,7 +156,7 @@ final class ProQuestLayout {
             String text = line.text();
             boolean inHeader = line.startsWith(HEADER_FIELD)
                     || ProQuestCitation.isInfo(text)
-                    || (ExportLines.isField(text) && !line.startsWith(ABSTRACT) && !holdsProse(line));
+                    || (ExportLines.isField(text) && !line.startsWith(ABSTRACT) && !ProQuestIndex.holdsProse(line));
             ExportLine value = withoutLabel(line, ABSTRACT);
             if (!(inHeader && body.isEmpty()) && !line.startsWith(HEADER_FIELD) && !isOwnLine(value)) {
                 body.add(value);
@@ -150,58 +165,18 @@ final class ProQuestLayout {
         return body;
     }
 
-    /** Returns the index of the first index field. A story may end with lines such as "CAPTION: …" or "Answer: …". */
-    private static int indexStart(List<ExportLine> lines, int from, int anchor) {
-        if (anchor == lines.size()) {
-            return anchor;
-        }
-        boolean english = lines.get(anchor).startsWith(INDEX_FIELD);
-        boolean spaced = lines.get(anchor).afterGap();
-        int start = anchor;
-        for (int i = fieldAbove(lines, from, anchor); i >= 0; i = fieldAbove(lines, from, i)) {
-            ExportLine line = lines.get(i);
-            boolean known = line.startsWith(INDEX_FIELD);
-            if (!english && holdsProse(line)) {
-                break;
-            }
-            boolean isTerms = (!english || line.text().contains("; "))
-                    && !ExportLines.isProse(line.text())
-                    && !line.startsWith(CAPTION);
-            if ((known || isTerms) && (line.afterGap() || !spaced)) {
-                start = i;
-            }
-        }
-        return start;
-    }
-
-    /** Returns the start of the field that ends above a line, or -1 if the lines above it are not a field. */
-    private static int fieldAbove(List<ExportLine> lines, int from, int below) {
-        for (int i = below - 1; i >= Math.max(from, below - MAX_VALUE_LINES); i--) {
-            ExportLine line = lines.get(i);
-            if (ExportLines.isField(line.text())) {
-                boolean isCell = i == below - 2 && line.value().text().isEmpty();
-                boolean isBlock = line.afterGap()
-                        && line.startsWith(INDEX_FIELD)
-                        && lines.subList(i + 1, below).stream().noneMatch(ExportLine::afterGap);
-                return i == below - 1 || isCell || isBlock ? i : -1;
-            }
-        }
-        return -1;
-    }
-
-    private static boolean holdsProse(ExportLine field) {
-        String value = field.value().text();
-        return ExportLines.isLongProse(value)
-                || (value.length() > MAX_TERM_LENGTH && ExportLines.isSentence(value) && !value.contains("; "));
-    }
-
     /** Leaves out the fields, and the values below their labels. */
     private static List<ExportLine> withoutFields(List<ExportLine> lines) {
         return IntStream.range(1, lines.size())
                 .filter(i -> !ExportLines.isField(lines.get(i).text())
-                        && !lines.get(i - 1).value().text().isEmpty())
+                        && !lines.get(i - 1).value().text().isEmpty()
+                        && !wrapsField(lines.get(i - 1), lines.get(i)))
                 .mapToObj(lines::get)
                 .toList();
+    }
+
+    private static boolean wrapsField(ExportLine field, ExportLine next) {
+        return field.afterGap() && ExportLines.isField(field.text()) && next.continues(field);
     }
 
     private static boolean isOwnLine(ExportLine line) {

@@ -1,6 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +46,33 @@ final class ProQuestSections {
         return line.text().equals(RULE);
     }
 
+    /** Returns the indices of the lines between a full text's label and its index fields. No marker counts there. */
+    static BitSet fullTexts(List<ExportLine> lines) {
+        BitSet texts = new BitSet();
+        boolean inArticle = false;
+        int label = -1;
+        int rule = -1;
+        for (int i = 0; i < lines.size(); i++) {
+            ExportLine line = lines.get(i);
+            if (isRule(line)) {
+                inArticle = true;
+                rule = i;
+            } else if (rule > label && (ProQuestLayout.isInHeader(line) || line.startsWith(ADDRESS))) {
+                // The rule began an article.
+                label = inArticle && ProQuestLayout.isFullText(line) ? i : -1;
+            } else if (line.startsWith(ADDRESS)) {
+                inArticle = true;
+            } else if (inArticle && label < 0 && ProQuestLayout.isFullText(line)) {
+                label = i;
+            } else if (label >= 0 && isSign(lines, i)) {
+                texts.set(label, i);
+                label = -1;
+                inArticle = false;
+            }
+        }
+        return texts;
+    }
+
     /** Returns whether a line is one that only an article has. */
     static boolean isSign(List<ExportLine> lines, int index) {
         ExportLine line = lines.get(index);
@@ -63,10 +91,11 @@ final class ProQuestSections {
 
     private static List<Integer> startsAtRules(List<ExportLine> lines) {
         List<Integer> starts = new ArrayList<>();
+        BitSet texts = fullTexts(lines);
         int section = 0;
         boolean found = false;
         for (int i = 0; i < lines.size(); i++) {
-            if (isRule(lines.get(i))) {
+            if (isRule(lines.get(i)) && !texts.get(i)) {
                 section = i;
                 found = false;
             } else if (!found && isSign(lines, i)) {

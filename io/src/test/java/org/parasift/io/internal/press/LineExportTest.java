@@ -97,6 +97,7 @@ class LineExportTest {
                 NOTE + "Documento 1 de 2␊" + NOTE + "Documento 2 de 2␊" + NOTE,
                 NOTE
                         + "Documento 1 de 2␊Ministerio␊3 de marzo de 2031␊Uno.␊Documento 2 de 2␊Embajada␊4 de marzo de 2031␊Dos.",
+                "Document 1 of 2␊A letter␊March 3, 2031␊Dear Sir,␊One.␊Document 2 of 2␊A reply␊March 4, 2031␊Two.",
                 NOTE + "ProQuest document ID: 17",
                 NOTE + "Load-Date: March 9, 2031"
             })
@@ -112,11 +113,62 @@ class LineExportTest {
                 "One.␊═␊Two.␊═␊End of document",
                 "One.␊End of Document␊Two.",
                 "My essay␊A. Writer␊March 4, 2031␊Length: 500 words␊Body␊The document ends.",
-                "Annual report␊Acme␊March 4, 2031␊Copyright 2031␊One.␊End of document"
+                "Annual report␊Acme␊March 4, 2031␊Copyright 2031␊One.␊End of document",
+                "Market␊12 killed␊3 March 2031␊A bomb exploded.␊© Wire␊Road␊7 wounded␊5 March 2031␊A bus was hit.␊© Wire",
+                "Why␊9 words␊3 March 2031␊© A. Writer␊One.␊How␊8 words␊4 March 2031␊© A. Writer␊The document ends.",
+                "Memo␊The Embassy␊March 4, 2031␊Section: Political␊One.␊End of document",
+                "Reading list␊═␊Sources␊One.␊URL: https://example.org/docview/17␊Full text: at the library"
             })
     void anOrdinaryTextIsNotAnExport(String text) {
         assertArticles(text);
         assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1. The envoy denied the report.",
+                "I downloaded these from ProQuest in May.",
+                "The photos marked © are not ours.",
+                "Note: the toll rose to 45.",
+                "check all of these figures against the census"
+            })
+    void aShortNoteOnACoverPageIsKeptOrReported(String note) {
+        String export = note + "␊␊" + PROQUEST + PROQUEST;
+        assertThat(text(export, "\n")).startsWith(TALKS + note + "/One.");
+        assertThat(word(export)).containsExactly(TALKS + "One.", TALKS + "One.");
+        assertThat(warnings).singleElement().asString().contains("text outside the articles");
+    }
+
+    @Test
+    void aSentenceBelowFactivasSummaryIsKeptOrReported() {
+        String export = FACTIVA + FACTIVA + "Search Summary␊Text|truce␊Twelve left the talks.";
+        assertThat(text(export, "\n")).endsWith(TALKS + "One./Twelve left the talks.");
+        assertThat(word(export)).containsExactly(TALKS + "One.", TALKS + "One.");
+        assertThat(warnings).singleElement().asString().contains("text outside the articles");
+    }
+
+    @Test
+    void aSentenceOnFactivasOwnPageIsReported() {
+        String page = "<p>Twelve left the talks.</p><div id='contentLeft'><div class='article enArticle'>"
+                + "<div id='hd'>Talks resume</div><p class='articleParagraph'>One.</p></div></div>";
+        assertThat(PressExports.inHtml(page, warnings::add)).hasSize(1);
+        assertThat(warnings).singleElement().asString().contains("text outside the articles");
+    }
+
+    @Test
+    void memosKeepTheirHeaders() {
+        String memos = "Memo␊The Embassy␊March 4, 2031␊One.␊End of document␊".repeat(2);
+        assertThat(text(memos, "\n")).hasSize(2).allMatch(memo -> memo.contains("Memo/The Embassy/March 4, 2031/One."));
+        assertThat(word(memos)).isEmpty();
+    }
+
+    @Test
+    void numberedSentencesAreNotAListOfResults() {
+        List<WordParagraph> file = Stream.of("Case number: 17", "Documents (1)", "1. The envoy denied the report.")
+                .map(line -> new WordParagraph(line, List.of(), false))
+                .toList();
+        assertThat(PressExports.isResultList(file)).isFalse();
     }
 
     @Test
