@@ -18,6 +18,7 @@ import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
 import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.Notices;
@@ -187,8 +188,15 @@ public sealed interface Document {
             Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : templateSiteSupplier();
             ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
             return isFromTextExport()
-                    ? own.forExport(article, PressExports.bodyIn(article.text()))
+                    ? own.forExport(article, exportedLines())
                     : origin.markup().map(own::forPage).orElse(own);
+        }
+
+        /** The only article of a file has no number in its id. It is cleaned like any text, so it keeps its headline. */
+        private List<Paragraph> exportedLines() {
+            return id.matches("(?s).*:\\d+")
+                    ? PressExports.bodyIn(article.text())
+                    : PressExports.storyIn(article.text());
         }
 
         /** Such an article still has the database's fields. A caller may have divided it into other paragraphs. */

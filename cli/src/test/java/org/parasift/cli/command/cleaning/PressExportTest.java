@@ -31,6 +31,25 @@ class PressExportTest {
                 .contains("\nProQuestDocuments:1,Ceasefire talks open in Geneva,The Valley Post,2031-03-04,");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2 of 9 DOCUMENTS␊␊The Valley Post␊␊March 4, 2031␊␊HEADLINE␊␊LENGTH: 90 words␊␊BODY␊␊LOAD-DATE: March 5, 2031",
+                "HEADLINE␊The Valley Post␊March 4, 2031␊Length: 90 words␊Body␊BODY␊Load-Date: March 5, 2031␊End of Document",
+                "HD HEADLINE␊WC 90 words␊PD 4 March 2031␊SN The Valley Post␊LP ␊BODY␊AN Document VALLEY0020310304ek340000b"
+            })
+    void aTextWithOneArticleKeepsItsHeadline(String layout) {
+        String headline = "Ceasefire talks open in Geneva";
+        String body = "Envoys of both governments met in Geneva on Monday to discuss a ceasefire at the border.";
+        String export = layout.replace("␊", "\n").replace("HEADLINE", headline).replace("BODY", body);
+        assertThat(Run.in(root, export, "clean", "-", "--any-topic")
+                        .succeeded()
+                        .out()
+                        .lines()
+                        .filter(line -> !line.isBlank()))
+                .containsExactly(headline, body);
+    }
+
     @Test
     void downloadsWithOneNameHaveDifferentIds() throws IOException {
         for (String month : List.of("march", "april")) {

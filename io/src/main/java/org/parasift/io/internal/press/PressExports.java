@@ -3,9 +3,12 @@ package org.parasift.io.internal.press;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.parasift.io.internal.binary.WordParagraph;
 import org.parasift.io.internal.markup.EmbeddedHtml;
 import org.parasift.io.internal.markup.HtmlText;
@@ -102,6 +105,16 @@ public final class PressExports {
         return LineExport.parts(ExportLine.inText(article)).allProse().stream()
                 .map(ExportLine::range)
                 .toList();
+    }
+
+    /** Returns the lines of {@link #bodyIn} and those of the headline. */
+    public static List<Paragraph> storyIn(String article) {
+        List<ExportLine> lines = ExportLine.inText(article);
+        ArticleParts parts = LineExport.parts(lines);
+        SortedMap<Integer, Paragraph> story = new TreeMap<>();
+        Stream.concat(HeadlineLines.find(parts.citation().title(), lines).stream(), parts.allProse().stream())
+                .forEach(line -> story.put(line.range().index(), line.range()));
+        return List.copyOf(story.values());
     }
 
     /** Converts the HTML in the body of an article from {@link #inText}. Converting all of it would join its fields. */
