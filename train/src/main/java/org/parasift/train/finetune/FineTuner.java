@@ -156,7 +156,7 @@ public final class FineTuner {
         List<Extracted> extracted = articles.parallelStream().map(this::extract).toList();
         Recurrence recurrence = new Recurrence(articles.stream()
                 .flatMap(List::stream)
-                .filter(FineTuner::isSpam)
+                .filter(TrainingRow::isSpam)
                 .toList());
         List<TopicFit.Labelled> topics = new ArrayList<>();
         List<TrainingRow> paragraphs = new ArrayList<>();
@@ -174,7 +174,7 @@ public final class FineTuner {
                 for (Example row : own) {
                     TrainingRow.Input input = article.inputs().get(row.paragraph());
                     if (input != null) {
-                        boolean recurs = isSpam(row) && recurrence.recurs(row);
+                        boolean recurs = TrainingRow.isSpam(row) && recurrence.recurs(row);
                         paragraphs.add(new TrainingRow(row, input, teaching.size(), recurs));
                     }
                 }
@@ -199,14 +199,11 @@ public final class FineTuner {
         return withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs));
     }
 
-    static boolean isSpam(Example row) {
-        return row.label().equals(SPAM);
-    }
-
     /** Returns what the labels of an article say about its topic, if anything. */
     private static Optional<TopicFit.Labelled> topicOf(List<Example> rows, Extracted extracted) {
         Article article = rows.get(0).article();
-        List<Example> kept = rows.stream().filter(row -> !isSpam(row)).toList();
+        List<Example> kept =
+                rows.stream().filter(row -> !TrainingRow.isSpam(row)).toList();
         // Keeping a paragraph that the filter spares, such as one in another language, does not contradict it.
         boolean onTopic = kept.stream()
                 .anyMatch(row -> !extracted.rejected() || extracted.dropped().contains(row.paragraph()));

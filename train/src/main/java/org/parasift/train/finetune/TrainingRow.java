@@ -14,7 +14,11 @@ record TrainingRow(Example label, Input input, int article, boolean recurs) {
     record Input(double score, long[] keys, float[] values) {}
 
     boolean spam() {
-        return FineTuner.isSpam(label);
+        return isSpam(label);
+    }
+
+    static boolean isSpam(Example label) {
+        return label.label().equals("spam");
     }
 
     TrainingRow with(float[] values) {

@@ -90,7 +90,7 @@ final class UnrelatedFit {
                     .map(byLine::get)
                     .filter(Objects::nonNull)
                     .toList();
-            boolean isSpam = own.stream().allMatch(FineTuner::isSpam);
+            boolean isSpam = own.stream().allMatch(TrainingRow::isSpam);
             if (!isSpam || (!own.isEmpty() && own.size() == paragraph.lines().size())) {
                 rows.add(new Row(paragraph, own, isSpam));
             }

@@ -15,6 +15,7 @@ import org.parasift.features.internal.network.SubwordVectors;
  * What a user's labels add to the log-odds that a paragraph is out of place: a linear function of its subwords and of the
  * sum of their pretrained vectors. Immutable and thread-safe.
  */
+@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class UnrelatedTuning {
     /** This quantile is in the story even if half of the paragraphs are spam. */
     private static final double STORY_QUANTILE = 0.3;

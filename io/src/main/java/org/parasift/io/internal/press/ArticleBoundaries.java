@@ -41,7 +41,7 @@ final class ArticleBoundaries {
                 startAt(index);
             }
             header = index;
-        } else if (FactivaLayout.isHeader(lines, index)) {
+        } else if (FactivaHeader.startsAt(lines, index)) {
             if (header >= 0) {
                 startAt(header + 1 + FactivaLayout.headline(belowHeader(), index - header - 1));
             }

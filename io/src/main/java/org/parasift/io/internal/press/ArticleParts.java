@@ -1,6 +1,5 @@
 package org.parasift.io.internal.press;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,6 +13,9 @@ import java.util.stream.Stream;
  * @param spaced whether blank lines separate the paragraphs of a Word file, even if it has no empty ones
  */
 record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> outside, int signs, boolean spaced) {
+    /** A piece with fewer signs keeps all its lines. Several pieces with this many are an export. */
+    static final int SIGNS_OF_ARTICLE = 2;
+
     ArticleParts {
         body = body.stream().filter(line -> !line.text().isEmpty()).toList();
         outside = List.copyOf(outside);
@@ -30,22 +32,6 @@ record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> o
             count += sign ? 1 : 0;
         }
         return count;
-    }
-
-    /** Selects the prose on a cover page, including the wrapped lines that lead up to the end of a sentence. */
-    static List<ExportLine> proseIn(List<ExportLine> cover) {
-        List<ExportLine> prose = new ArrayList<>();
-        int start = 0;
-        for (int i = 0; i < cover.size(); i++) {
-            if (i > 0 && !cover.get(i).continues(cover.get(i - 1))) {
-                start = i;
-            }
-            if (ExportLines.isForeignProse(cover.get(i).text(), cover.get(start).text())) {
-                prose.addAll(cover.subList(start, i + 1));
-                start = i + 1;
-            }
-        }
-        return prose;
     }
 
     /** Returns these parts with more prose outside the article. */

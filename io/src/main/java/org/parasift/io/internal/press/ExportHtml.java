@@ -33,7 +33,7 @@ final class ExportHtml {
 
     /** Returns the prose in markup that is outside the articles. */
     static List<String> proseIn(String html) {
-        return ExportLine.texts(ArticleParts.proseIn(ExportLine.inText(HtmlText.of(html))));
+        return ExportLine.texts(CoverPage.proseIn(ExportLine.inText(HtmlText.of(html))));
     }
 
     /** Returns the first line of an element's text. */

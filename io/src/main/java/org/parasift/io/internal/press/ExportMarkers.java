@@ -88,7 +88,7 @@ final class ExportMarkers {
                 || line.matches(ACCESSION)
                 || line.startsWith(LOAD_DATE)
                 || ProQuestSections.isId(lines, index)
-                || FactivaLayout.isHeader(lines, index);
+                || FactivaHeader.startsAt(lines, index);
     }
 
     private static boolean isAmbiguous(ExportLine line) {

@@ -16,7 +16,34 @@ final class FactivaHeader {
 
     static final Pattern TIME = Pattern.compile("\\D{0,5}\\d\\d?[:.h時时시]\\h?\\d\\d.{0,15}");
 
+    static final int MAX_LINES_BELOW_DATE = 12;
+    private static final int MAX_DATE_LENGTH = 40;
+
     private FactivaHeader() {}
+
+    /** Returns whether a line counts words, with a date, a source and a copyright below it. */
+    static boolean startsAt(List<ExportLine> lines, int index) {
+        if (!lines.get(index).matches(NAMED_WORD_COUNT) || !isWordCount(lines, index)) {
+            return false;
+        }
+        List<String> header =
+                ExportLine.texts(lines.subList(index, Math.min(lines.size(), index + MAX_LINES_BELOW_DATE)));
+        return isSource(ExportLines.at(header, sourceIndex(header, 1)))
+                && header.stream().anyMatch(ExportLines::isCopyright);
+    }
+
+    static boolean isSource(String line) {
+        return !ExportLines.isStatement(line) && !ExportLines.isNotice(line);
+    }
+
+    static boolean isWordCount(List<ExportLine> lines, int index) {
+        return index + 1 < lines.size() && lines.get(index).matches(WORD_COUNT) && isDate(lines.get(index + 1));
+    }
+
+    static boolean isDate(ExportLine line) {
+        String text = line.text();
+        return text.length() <= MAX_DATE_LENGTH && PressDate.isDateLine(text) && !ExportLines.isSentence(text);
+    }
 
     /** Reads the lines below a known headline. */
     static Citation below(String title, List<String> lines) {

@@ -30,8 +30,6 @@ final class FactivaLayout {
     private static final Pattern CLOCK = Pattern.compile("\\d:\\d\\d");
 
     private static final int MAX_LINES_ABOVE_COUNT = 4;
-    private static final int MAX_LINES_BELOW_DATE = 12;
-    private static final int MAX_DATE_LENGTH = 40;
 
     private FactivaLayout() {}
 
@@ -41,27 +39,12 @@ final class FactivaLayout {
                 .filter(line -> !isPageFooter(line))
                 .toList();
         int markers = end < piece.size() ? 2 : 0;
-        List<ExportLine> notes = ArticleParts.proseIn(piece.subList(end, piece.size())).stream()
+        List<ExportLine> notes = CoverPage.proseIn(piece.subList(end, piece.size())).stream()
                 .filter(line -> ExportLines.isRunningText(line.text()) || ExportLines.isLongProse(line.text()))
                 .toList();
         return FactivaFields.read(lines, markers)
                 .or(() -> dateIndex(lines, markers > 0).map(date -> parts(lines, date, markers)))
                 .map(parts -> parts.withOutside(notes));
-    }
-
-    /** Returns whether a line counts words, with a date, a source and a copyright below it. */
-    static boolean isHeader(List<ExportLine> lines, int index) {
-        if (!lines.get(index).matches(FactivaHeader.NAMED_WORD_COUNT) || !isWordCount(lines, index)) {
-            return false;
-        }
-        List<String> header =
-                ExportLine.texts(lines.subList(index, Math.min(lines.size(), index + MAX_LINES_BELOW_DATE)));
-        return isSource(ExportLines.at(header, FactivaHeader.sourceIndex(header, 1)))
-                && header.stream().anyMatch(ExportLines::isCopyright);
-    }
-
-    private static boolean isSource(String line) {
-        return !ExportLines.isStatement(line) && !ExportLines.isNotice(line);
     }
 
     /**
@@ -109,31 +92,32 @@ final class FactivaLayout {
 
     /** Finds the date below a word count. An article that has an accession number may lack the count. */
     private static Optional<Integer> dateIndex(List<ExportLine> lines, boolean hasNumber) {
-        Optional<Integer> date = first(lines.size(), i -> isHeader(lines, i))
-                .or(() -> first(lines.size(), i -> isWordCount(lines, i)))
+        Optional<Integer> date = first(lines.size(), i -> FactivaHeader.startsAt(lines, i))
+                .or(() -> first(lines.size(), i -> FactivaHeader.isWordCount(lines, i)))
                 .map(count -> count + 1);
         if (date.isPresent() || !hasNumber) {
             return date;
         }
         return first(
                 Math.min(lines.size() - 1, MAX_LINES_ABOVE_COUNT + 1),
-                i -> isDate(lines.get(i)) && PressDate.iso(lines.get(i).text()).isPresent());
+                i -> FactivaHeader.isDate(lines.get(i))
+                        && PressDate.iso(lines.get(i).text()).isPresent());
     }
 
     private static ArticleParts parts(List<ExportLine> lines, int date, int markers) {
-        boolean counted = date > 0 && isWordCount(lines, date - 1);
+        boolean counted = date > 0 && FactivaHeader.isWordCount(lines, date - 1);
         int count = counted ? date - 1 : date;
         int headline = headline(lines, count);
         List<String> texts = ExportLine.texts(lines);
         int source = FactivaHeader.sourceIndex(texts, date);
-        boolean hasSource = source < texts.size() && isSource(texts.get(source));
+        boolean hasSource = source < texts.size() && FactivaHeader.isSource(texts.get(source));
         Citation citation = new Citation(
                 headline < count ? texts.get(headline) : "", hasSource ? texts.get(source) : "", texts.get(date));
 
         int start = headerEnd(lines, date, hasSource ? source + 1 : source);
         List<ExportLine> body = withoutClosingFields(lines.subList(start, lines.size()), citation.source());
-        int signs = markers + 1 + ArticleParts.count(isHeader(lines, count));
-        return new ArticleParts(citation, body, ArticleParts.proseIn(lines.subList(0, headline)), signs, false);
+        int signs = markers + 1 + ArticleParts.count(FactivaHeader.startsAt(lines, count));
+        return new ArticleParts(citation, body, CoverPage.proseIn(lines.subList(0, headline)), signs, false);
     }
 
     /** Returns the index of the body. A short line belongs to the header only if a sign of its end follows. */
@@ -141,7 +125,7 @@ final class FactivaLayout {
         boolean compact = isCompact(lines, date);
         int end = belowSource;
         boolean credited = false;
-        for (int i = end; i < Math.min(lines.size(), date + MAX_LINES_BELOW_DATE); i++) {
+        for (int i = end; i < Math.min(lines.size(), date + FactivaHeader.MAX_LINES_BELOW_DATE); i++) {
             ExportLine line = lines.get(i);
             if (compact && line.afterGap()) {
                 return i;
@@ -169,20 +153,9 @@ final class FactivaLayout {
 
     /** Returns whether the header is a block of lines with a blank one below it, as Factiva writes it. */
     private static boolean isCompact(List<ExportLine> lines, int date) {
-        List<ExportLine> header = lines.subList(0, Math.min(lines.size(), date + MAX_LINES_BELOW_DATE));
+        List<ExportLine> header = lines.subList(0, Math.min(lines.size(), date + FactivaHeader.MAX_LINES_BELOW_DATE));
         int gap = ExportLines.find(header, date, ExportLine::afterGap);
         return gap > date + 1 && gap < header.size();
-    }
-
-    private static boolean isWordCount(List<ExportLine> lines, int index) {
-        return index + 1 < lines.size()
-                && lines.get(index).matches(FactivaHeader.WORD_COUNT)
-                && isDate(lines.get(index + 1));
-    }
-
-    private static boolean isDate(ExportLine line) {
-        String text = line.text();
-        return text.length() <= MAX_DATE_LENGTH && PressDate.isDateLine(text) && !ExportLines.isSentence(text);
     }
 
     private static boolean isHeadline(ExportLine line) {

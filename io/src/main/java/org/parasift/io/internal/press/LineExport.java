@@ -19,9 +19,6 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
     private static final List<Function<List<ExportLine>, Optional<ArticleParts>>> LAYOUTS =
             List.of(ProQuestLayout::read, NexisLayout::read, FactivaLayout::read, NexisUniLayout::read);
 
-    /** A piece with fewer signs keeps all its lines. Several pieces with this many are an export. */
-    static final int SIGNS_OF_ARTICLE = 2;
-
     /** One piece with this many signs is an export. */
     private static final int SIGNS_OF_EXPORT = 3;
 
@@ -48,7 +45,7 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
     static ArticleParts parts(List<ExportLine> piece) {
         return LAYOUTS.stream()
                 .flatMap(layout -> layout.apply(piece).stream())
-                .filter(parts -> parts.signs() >= SIGNS_OF_ARTICLE)
+                .filter(parts -> parts.signs() >= ArticleParts.SIGNS_OF_ARTICLE)
                 .max(Comparator.comparingInt(ArticleParts::signs))
                 .orElseGet(() -> ArticleParts.unknown(piece));
     }

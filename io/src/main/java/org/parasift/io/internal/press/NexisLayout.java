@@ -60,8 +60,8 @@ final class NexisLayout {
         body.addAll(lines.subList(start, end));
         int copyright = copyrightStart(end);
         readClosingFields(end, copyright);
-        List<ExportLine> outside = new ArrayList<>(ArticleParts.proseIn(cover));
-        outside.addAll(ArticleParts.proseIn(lines.subList(copyright, lines.size()).stream()
+        List<ExportLine> outside = new ArrayList<>(CoverPage.proseIn(cover));
+        outside.addAll(CoverPage.proseIn(lines.subList(copyright, lines.size()).stream()
                 .filter(line -> !line.isIndented())
                 .toList()));
 

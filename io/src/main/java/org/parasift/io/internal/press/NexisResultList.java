@@ -32,7 +32,7 @@ final class NexisResultList {
     /** Selects the prose on a cover page. If that lists the results, its numbered sentences are headlines. */
     static List<ExportLine> proseIn(List<ExportLine> cover) {
         boolean listsResults = countIndex(cover) < cover.size();
-        return ArticleParts.proseIn(cover).stream()
+        return CoverPage.proseIn(cover).stream()
                 .filter(line -> !listsResults || !line.startsWith(RESULT))
                 .toList();
     }

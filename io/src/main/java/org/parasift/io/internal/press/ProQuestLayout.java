@@ -13,22 +13,6 @@ import java.util.stream.IntStream;
  * index fields. The abstract is mostly an excerpt, so it is read only if the full text is missing or shorter.
  */
 final class ProQuestLayout {
-    private static final Pattern COUNTER =
-            Pattern.compile("\\p{L}+ \\d+ ?(?:\\p{L}{2,3}|/) ?\\d+|第 ?\\d+\\D{1,8}共 ?\\d+\\D{0,5}");
-
-    private static final Pattern FULL_TEXT = label("full text|fulltext|volltext|texte intégral|texto completo"
-            + "|texto integral|testo completo|volledige tekst|pełny tekst|полный текст|tam metin|全文|전문|원문");
-
-    private static final Pattern ABSTRACT =
-            label("(?:abstract|résumé|resumen|resumo|kurzfassung|zusammenfassung|摘要|抄録|초록)(?: \\([^()]{1,20}\\))?");
-
-    private static final Pattern HEADER_FIELD = Pattern.compile("(?:Author|Publication info|Links):");
-
-    /** The lines that ProQuest adds to a header or a text, and its placeholders for a missing one. */
-    private static final Pattern OWN_LINE =
-            Pattern.compile("(?i)ProQuest document link|https?://(?=\\S*?/docview/)\\S++"
-                    + "|Enlarge this image\\.|(?:None|Not) available\\.?|Word count: \\d++|Full text|Details");
-
     private static final Pattern CAPTION_LABEL = Pattern.compile("CAPTION:");
     private static final Pattern BYLINE = Pattern.compile("(?:Credit|CREDIT):.{0,100}");
 
@@ -52,15 +36,15 @@ final class ProQuestLayout {
         boolean hasTitle = title < sign && !isText(piece.get(title));
         List<ExportLine> lines = piece.subList(hasTitle ? title + 1 : title, end);
 
-        int label = ExportLines.find(lines, 0, line -> line.startsWith(FULL_TEXT));
+        int label = ExportLines.find(lines, 0, line -> line.startsWith(ProQuestHeader.FULL_TEXT));
         int anchor = ProQuestIndex.anchor(lines);
         String headline = hasTitle ? piece.get(title).text() : "";
         List<ExportLine> body = body(lines, label, anchor, headline);
-        List<ExportLine> outside = new ArrayList<>(ArticleParts.proseIn(piece.subList(0, title)));
+        List<ExportLine> outside = new ArrayList<>(CoverPage.proseIn(piece.subList(0, title)));
         if (anchor < lines.size() && (label < anchor || label == lines.size())) {
-            outside.addAll(ArticleParts.proseIn(withoutFields(lines.subList(anchor, lines.size()))));
+            outside.addAll(CoverPage.proseIn(withoutFields(lines.subList(anchor, lines.size()))));
         }
-        outside.addAll(ArticleParts.proseIn(piece.subList(end, piece.size())));
+        outside.addAll(CoverPage.proseIn(piece.subList(end, piece.size())));
 
         boolean hasId = IntStream.range(0, lines.size()).anyMatch(i -> ProQuestSections.isId(lines, i));
         Citation citation = ProQuestCitation.below(headline, ExportLine.texts(lines));
@@ -71,9 +55,9 @@ final class ProQuestLayout {
                         label < lines.size(),
                         !citation.source().isEmpty());
         // A reading list may have a rule, an address and "Full text:" too, so one such section is not an export.
-        boolean hasCounter = title > 0 && piece.get(title - 1).matches(COUNTER);
+        boolean hasCounter = title > 0 && piece.get(title - 1).matches(ProQuestHeader.COUNTER);
         if (!hasId && !hasCounter && citation.source().isEmpty()) {
-            signs = Math.min(signs, LineExport.SIGNS_OF_ARTICLE);
+            signs = Math.min(signs, ArticleParts.SIGNS_OF_ARTICLE);
         }
         // A record without any text would fail, although the database lists it.
         return Optional.of(new ArticleParts(
@@ -86,8 +70,8 @@ final class ProQuestLayout {
 
     /** The headline is the first line of a section. Without sections, a cover page may precede it. */
     private static int titleIndex(List<ExportLine> lines, int rule, int sign) {
-        int header = Math.min(sign, ExportLines.find(lines, rule + 1, ProQuestLayout::isHeaderField));
-        int counter = ExportLines.findLast(lines.subList(0, header), line -> line.matches(COUNTER));
+        int header = Math.min(sign, ExportLines.find(lines, rule + 1, ProQuestHeader::isHeaderField));
+        int counter = ExportLines.findLast(lines.subList(0, header), line -> line.matches(ProQuestHeader.COUNTER));
         if (rule >= 0) {
             return counter == rule + 1 ? counter + 1 : rule + 1;
         }
@@ -97,31 +81,15 @@ final class ProQuestLayout {
         return header - (ProQuestCitation.isInfo(lines.get(header - 1).text()) ? 2 : 1);
     }
 
-    static boolean isFullText(ExportLine line) {
-        return line.startsWith(FULL_TEXT);
-    }
-
-    /** Returns whether a line is an article's counter, or a field between its headline and its text. */
-    static boolean isInHeader(ExportLine line) {
-        return line.matches(COUNTER) || isHeaderField(line);
-    }
-
     private static boolean isText(ExportLine line) {
-        return line.startsWith(FULL_TEXT) && ExportLines.isProse(line.text());
-    }
-
-    private static boolean isHeaderField(ExportLine line) {
-        return line.startsWith(HEADER_FIELD)
-                || line.startsWith(ABSTRACT)
-                || line.startsWith(FULL_TEXT)
-                || line.matches(OWN_LINE);
+        return line.startsWith(ProQuestHeader.FULL_TEXT) && ExportLines.isProse(line.text());
     }
 
     private static List<ExportLine> body(List<ExportLine> lines, int label, int anchor, String title) {
         List<ExportLine> body = new ArrayList<>();
         if (label < lines.size()) {
             int end = label < anchor ? ProQuestIndex.start(lines, label + 1, anchor, title) : lines.size();
-            body.add(withoutLabel(lines.get(label), FULL_TEXT));
+            body.add(withoutLabel(lines.get(label), ProQuestHeader.FULL_TEXT));
             lines.subList(label + 1, end).forEach(line -> body.add(withoutLabel(line, CAPTION_LABEL)));
             body.removeIf(ProQuestLayout::isOwnLine);
             if (body.size() > 1 && isByline(body.get(body.size() - 1))) {
@@ -133,7 +101,7 @@ final class ProQuestLayout {
             return unlabelledBody(header);
         }
         // An abstract that is longer than the full text is no excerpt of it.
-        int summaryStart = ExportLines.find(header, 0, line -> line.startsWith(ABSTRACT));
+        int summaryStart = ExportLines.find(header, 0, line -> line.startsWith(ProQuestHeader.ABSTRACT));
         List<ExportLine> summary = unlabelledBody(header.subList(summaryStart, header.size()));
         if (length(summary) > length(body)) {
             body.addAll(0, summary);
@@ -154,11 +122,13 @@ final class ProQuestLayout {
         List<ExportLine> body = new ArrayList<>();
         for (ExportLine line : lines) {
             String text = line.text();
-            boolean inHeader = line.startsWith(HEADER_FIELD)
+            boolean inHeader = line.startsWith(ProQuestHeader.HEADER_FIELD)
                     || ProQuestCitation.isInfo(text)
-                    || (ExportLines.isField(text) && !line.startsWith(ABSTRACT) && !ProQuestIndex.holdsProse(line));
-            ExportLine value = withoutLabel(line, ABSTRACT);
-            if (!(inHeader && body.isEmpty()) && !line.startsWith(HEADER_FIELD) && !isOwnLine(value)) {
+                    || (ExportLines.isField(text)
+                            && !line.startsWith(ProQuestHeader.ABSTRACT)
+                            && !ProQuestIndex.holdsProse(line));
+            ExportLine value = withoutLabel(line, ProQuestHeader.ABSTRACT);
+            if (!(inHeader && body.isEmpty()) && !line.startsWith(ProQuestHeader.HEADER_FIELD) && !isOwnLine(value)) {
                 body.add(value);
             }
         }
@@ -180,16 +150,11 @@ final class ProQuestLayout {
     }
 
     private static boolean isOwnLine(ExportLine line) {
-        return line.text().isEmpty() || line.matches(OWN_LINE);
+        return line.text().isEmpty() || line.matches(ProQuestHeader.OWN_LINE);
     }
 
     private static ExportLine withoutLabel(ExportLine line, Pattern label) {
         Matcher start = label.matcher(line.text());
         return start.lookingAt() ? line.from(start.end()) : line;
-    }
-
-    /** Matches a label with its colon, or as a heading. */
-    private static Pattern label(String names) {
-        return Pattern.compile("(?iu)(?:" + names + ")(?:\\h?[:：]|$)");
     }
 }

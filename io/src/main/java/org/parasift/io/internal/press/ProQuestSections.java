@@ -57,12 +57,12 @@ final class ProQuestSections {
             if (isRule(line)) {
                 inArticle = true;
                 rule = i;
-            } else if (rule > label && (ProQuestLayout.isInHeader(line) || line.startsWith(ADDRESS))) {
+            } else if (rule > label && (ProQuestHeader.isInHeader(line) || line.startsWith(ADDRESS))) {
                 // The rule began an article.
-                label = inArticle && ProQuestLayout.isFullText(line) ? i : -1;
+                label = inArticle && ProQuestHeader.isFullText(line) ? i : -1;
             } else if (line.startsWith(ADDRESS)) {
                 inArticle = true;
-            } else if (inArticle && label < 0 && ProQuestLayout.isFullText(line)) {
+            } else if (inArticle && label < 0 && ProQuestHeader.isFullText(line)) {
                 label = i;
             } else if (label >= 0 && isSign(lines, i)) {
                 texts.set(label, i);

@@ -37,7 +37,9 @@ public final class DocumentReaders {
             InputStream raw, FolderFiles.Source source, ReadOptions options, String blank, boolean pipe)
             throws IOException {
         if (source.condition() == FolderFiles.Condition.PRESS_EXPORT) {
-            return new ExportsOnly(raw, source, options);
+            FolderFiles.Source file =
+                    new FolderFiles.Source(source.name(), source.folder(), FolderFiles.Condition.NOT_EMPTY);
+            return new ExportsOnly(raw, source.name(), options, () -> open(raw, file, options, "", false));
         }
         String name = source.name();
         Partition partition = Partition.of(name, source.folder());

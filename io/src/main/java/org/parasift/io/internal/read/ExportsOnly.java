@@ -17,15 +17,18 @@ import org.parasift.train.io.Notices;
  * licence, so it is reported as skipped, even if it is damaged, and changes neither the records nor the exit code.
  */
 final class ExportsOnly extends DocumentReader {
-    private final InputStream raw;
-    private final FolderFiles.Source source;
+    private final Opener opener;
     private @Nullable DocumentReader export;
     private boolean started;
 
-    ExportsOnly(InputStream raw, FolderFiles.Source source, ReadOptions options) {
-        super(raw, source.name(), options, new Notices());
-        this.raw = raw;
-        this.source = source;
+    /** Opens the reader that the file would get if it were passed by name. */
+    interface Opener {
+        DocumentReader open() throws IOException;
+    }
+
+    ExportsOnly(InputStream raw, String name, ReadOptions options, Opener opener) {
+        super(raw, name, options, new Notices());
+        this.opener = opener;
     }
 
     @Override
@@ -49,8 +52,7 @@ final class ExportsOnly extends DocumentReader {
     }
 
     private @Nullable Document first() throws IOException {
-        FolderFiles.Source file = new FolderFiles.Source(name, source.folder(), FolderFiles.Condition.NOT_EMPTY);
-        DocumentReader reader = DocumentReaders.open(raw, file, options, "", false);
+        DocumentReader reader = opener.open();
         Document first = reader.next();
         notices.addAll(reader.notices);
         if (first != null && isExported(first)) {
