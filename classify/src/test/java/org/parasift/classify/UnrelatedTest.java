@@ -124,6 +124,8 @@ class UnrelatedTest {
             strings = {
                 "“" + ADVERT + "”",
                 "> " + ADVERT,
+                "A: " + ADVERT,
+                "What would you tell a soldier who needs money?\n\n" + ADVERT,
                 "The message to the soldiers read:\n\n" + ADVERT,
                 "He added: “" + SPORT + "”",
                 "Sport\n\nThe weekend was a busy one.\n\n" + SPORT,

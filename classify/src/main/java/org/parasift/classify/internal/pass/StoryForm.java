@@ -7,7 +7,7 @@ import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.features.Page;
 
-/** Recognizes the forms in which an author changes the topic on purpose: quotations, round-ups and live blogs. */
+/** Recognizes the forms in which an author changes the topic on purpose: quotations, answers, round-ups and live blogs. */
 final class StoryForm {
     /** A longer first line is no title. */
     private static final int MAX_TITLE = 120;
@@ -20,6 +20,8 @@ final class StoryForm {
 
     private static final String OPENING_MARKS = "\"'“”„‘«»「『";
     private static final Pattern BULLET = Pattern.compile("[•·▪●■►*+–—-] |\\d{1,2}[.)] ");
+
+    private static final Pattern ANSWER_LABEL = Pattern.compile("A[:.] |Answer: ");
 
     private static final String DOUBLE_MARKS = "\"“”„«»「」『』";
 
@@ -97,6 +99,16 @@ final class StoryForm {
         return OPENING_MARKS.indexOf(text(position).charAt(0)) >= 0
                 || isMostlyQuoted(text(position))
                 || (followsStory(position) && opensQuotation(text(position - 1)));
+    }
+
+    /** Returns whether that paragraph answers a question of an interview or an explainer. A headline is no such question. */
+    boolean isAnswer(int position) {
+        return ANSWER_LABEL.matcher(text(position)).lookingAt()
+                || (position > 1 && followsStory(position) && isQuestion(text(position - 1)));
+    }
+
+    private static boolean isQuestion(String text) {
+        return text.endsWith("?") || text.endsWith("？") || text.endsWith("؟");
     }
 
     private static boolean opensQuotation(String text) {

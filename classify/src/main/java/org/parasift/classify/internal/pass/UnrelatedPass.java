@@ -203,6 +203,7 @@ public final class UnrelatedPass implements Pass {
         return content == Content.NOTICE
                 || form.isHeading(position)
                 || form.isQuotation(position)
+                || form.isAnswer(position)
                 || (content != Content.ADVERTISEMENT && form.allowsSoftNews(position));
     }
 
