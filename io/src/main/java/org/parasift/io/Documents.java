@@ -39,10 +39,10 @@ public final class Documents implements Iterator<Document>, Closeable {
     public static final String STANDARD_INPUT = InputFiles.STANDARD_INPUT;
 
     private final ReadProgress share;
-    private final Deque<FolderFiles.Source> sources;
+    private final Deque<FolderFiles.Entry> sources;
     private final ReadOptions options;
     private final Opener files;
-    private FolderFiles.Source source = new FolderFiles.Source("", "");
+    private FolderFiles.Entry source = new FolderFiles.Entry("", "");
     private @Nullable DocumentReader reader;
     private @Nullable Document ahead;
     private String blank = "";
@@ -63,10 +63,10 @@ public final class Documents implements Iterator<Document>, Closeable {
         InputStream open(String name) throws IOException;
     }
 
-    private Documents(List<FolderFiles.Source> sources, ReadOptions options, Opener files, Notices notices) {
+    private Documents(List<FolderFiles.Entry> sources, ReadOptions options, Opener files, Notices notices) {
         this.notices = notices;
         this.share =
-                new ReadProgress(sources.stream().map(FolderFiles.Source::name).toList());
+                new ReadProgress(sources.stream().map(FolderFiles.Entry::name).toList());
         this.sources = new ArrayDeque<>(sources);
         this.options = options;
         this.files = files;
@@ -84,13 +84,13 @@ public final class Documents implements Iterator<Document>, Closeable {
      */
     public static Documents open(List<String> names, ReadOptions options, InputStream standardInput)
             throws IOException {
-        List<FolderFiles.Source> sources = new ArrayList<>();
+        List<FolderFiles.Entry> sources = new ArrayList<>();
         Notices notices = new Notices();
         for (String name : names) {
             if (!name.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(name))) {
-                sources.addAll(FolderFiles.in(name, options.format(), notices));
+                sources.addAll(FolderFiles.entries(name, options.format(), notices));
             } else {
-                sources.add(new FolderFiles.Source(name, ""));
+                sources.add(new FolderFiles.Entry(name, ""));
             }
         }
         return new Documents(sources, options, name -> InputFiles.open(name, standardInput), notices);
@@ -106,8 +106,8 @@ public final class Documents implements Iterator<Document>, Closeable {
      * @return the records; the caller must close them
      */
     public static Documents of(List<String> names, String above, ReadOptions options, Opener files) {
-        List<FolderFiles.Source> sources = names.stream()
-                .map(name -> new FolderFiles.Source(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
+        List<FolderFiles.Entry> sources = names.stream()
+                .map(name -> new FolderFiles.Entry(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
                 .toList();
         return new Documents(sources, options, files, new Notices());
     }

@@ -29,16 +29,23 @@ public final class DocumentReaders {
      */
     public static DocumentReader open(InputStream raw, String name, ReadOptions options, String blank, boolean pipe)
             throws IOException {
-        return open(raw, new FolderFiles.Source(name, ""), options, blank, pipe);
+        return open(raw, new FolderFiles.Entry(name, ""), options, blank, pipe);
     }
 
     /** Opens a file whose folders may name partition columns. */
     public static DocumentReader open(
             InputStream raw, FolderFiles.Source source, ReadOptions options, String blank, boolean pipe)
             throws IOException {
+        return open(raw, new FolderFiles.Entry(source.name(), source.folder()), options, blank, pipe);
+    }
+
+    /** Opens such a file, and skips it unless it meets its condition. */
+    public static DocumentReader open(
+            InputStream raw, FolderFiles.Entry source, ReadOptions options, String blank, boolean pipe)
+            throws IOException {
         if (source.condition() == FolderFiles.Condition.PRESS_EXPORT) {
-            FolderFiles.Source file =
-                    new FolderFiles.Source(source.name(), source.folder(), FolderFiles.Condition.NOT_EMPTY);
+            FolderFiles.Entry file =
+                    new FolderFiles.Entry(source.name(), source.folder(), FolderFiles.Condition.NOT_EMPTY);
             return new ExportsOnly(raw, source.name(), options, () -> open(raw, file, options, "", false));
         }
         String name = source.name();

@@ -42,7 +42,7 @@ final class FileArticles extends DocumentReader {
     private final Deque<Document> documents = new ArrayDeque<>();
     private boolean done;
 
-    FileArticles(InputStream in, FolderFiles.Source source, Format format, ReadOptions options) {
+    FileArticles(InputStream in, FolderFiles.Entry source, Format format, ReadOptions options) {
         super(in, source.name(), options, new Notices());
         this.in = in;
         this.folder = source.folder();

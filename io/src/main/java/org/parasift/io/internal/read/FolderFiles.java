@@ -58,13 +58,16 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     private final List<Path> ignored = new ArrayList<>();
     private final List<Path> loops = new ArrayList<>();
 
+    /** A file and its subfolder within the input folder, with a slash after each name. */
+    public record Source(String name, String folder) {}
+
     /**
      * A file to read.
      *
      * @param folder its subfolder within the input folder, with a slash after each name
      */
-    public record Source(String name, String folder, Condition condition) {
-        public Source(String name, String folder) {
+    public record Entry(String name, String folder, Condition condition) {
+        public Entry(String name, String folder) {
             this(name, folder, Condition.NONE);
         }
     }
@@ -83,7 +86,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     }
 
     /** Lists a folder's articles, optionally of one format. Throws {@link InvalidInputException} if there are none. */
-    public static List<Source> in(String name, Optional<Format> asked, Notices notices) throws IOException {
+    public static List<Entry> entries(String name, Optional<Format> asked, Notices notices) throws IOException {
         FolderFiles found = new FolderFiles(Path.of(name), asked);
         Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
         found.skipLeftovers(notices);
@@ -105,7 +108,14 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return found.files.stream()
                 .map(Path::toString)
                 .sorted()
-                .map(file -> new Source(file, found.between(file), condition(file, mixed)))
+                .map(file -> new Entry(file, found.between(file), condition(file, mixed)))
+                .toList();
+    }
+
+    /** Lists the {@link #entries} without their conditions. */
+    public static List<Source> in(String name, Optional<Format> asked, Notices notices) throws IOException {
+        return entries(name, asked, notices).stream()
+                .map(entry -> new Source(entry.name, entry.folder))
                 .toList();
     }
 
