@@ -47,8 +47,8 @@
     <xz.version>1.12</xz.version>
     <jmh.version>1.37</jmh.version>
     <lucene.version>9.12.3</lucene.version>
-    <icu4j.version>78.2</icu4j.version>
-    <junit.version>5.14.4</junit.version>
+    <icu4j.version>78.3</icu4j.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
