@@ -41,7 +41,7 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <picocli.version>4.7.7</picocli.version>
     <jsoup.version>1.24.1</jsoup.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <brotli.version>0.1.2</brotli.version>
     <xz.version>1.12</xz.version>
@@ -233,7 +233,7 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
+        <version>3.22.0</version>
       </dependency>
       <dependency>
         <groupId>commons-io</groupId>
@@ -243,12 +243,12 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
-        <version>2.0.18</version>
+        <version>2.0.20</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
-        <version>2.0.18</version>
+        <version>2.0.20</version>
       </dependency>
       <!-- Pure Java, without further dependencies, 0.5 MB together. zstd-jni and brotli4j would bring native code for each system. -->
       <dependency>
