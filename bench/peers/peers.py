@@ -203,12 +203,13 @@ def tables(
 ) -> list[Record]:
     text = (
         "Paragraphs of English news articles, model-labelled; unsure labels are excluded. The default labels are a test"
-        " set of sites that were not used for training. They informed one setting, the margin that protects sentences"
-        " when a part of a line is removed, and their texts helped to tune the quick test for lines that need dividing."
-        " Parasift runs with `--any-topic`. C4 is datatrove's"
+        " set of sites that were not used for training. The figures are biased in Parasift's favour; see"
+        " `docs/reference/results.md#bias`.\n\n"
+        "Parasift runs with `--any-topic`. C4 is datatrove's"
         " `C4QualityFilter`. FineWeb is that filter without its punctuation rule, followed by `FineWebQualityFilter`."
         " Both select text for language models and also discard whole articles, which counts as dropping every"
-        " paragraph. Intervals are 95%, from resampling sites. That understates the uncertainty of a score with few"
+        " paragraph.\n\n"
+        "Intervals are 95%, from resampling sites. That understates the uncertainty of a score with few"
         " errors, so `bench blind` reports a wider interval for Parasift's on-topic recall."
     )
     html = (
@@ -230,9 +231,11 @@ def tables(
     )
     if fasttext:
         text += (
-            f" fastText classifies each line on its own. It is trained on {fasttext.line_count:,} of the real labelled"
+            "\n\n"
+            f"fastText classifies each line on its own. It is trained on {fasttext.line_count:,} of the real labelled"
             " English lines that train Parasift, without the test set's sites and near-duplicates. Parasift also trains"
-            " on web pages, other languages and synthetic text. fastText uses word bigrams, with punctuation split off"
+            " on web pages, other languages and synthetic text.\n\n"
+            "fastText uses word bigrams, with punctuation split off"
             f" and digits replaced. Its other settings ({fasttext.model.settings}) and its thresholds are selected on"
             " random articles of the held-out training sites that select Parasift's threshold. Its first row aims to"
             f" keep {STORY_RECALL:.1%} of the story lines, as Parasift does, and its second maximizes spam F1."

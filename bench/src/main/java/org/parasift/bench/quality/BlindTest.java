@@ -35,9 +35,8 @@ public final class BlindTest {
                 "Blind test",
                 "English articles as other people's scrapers saved them, one from each of " + articles
                         + " random sites that are in no other data set. They are model-labelled. Nothing was"
-                        + " trained on these sites. Their labels informed one setting, the margin that protects sentences"
-                        + " when a part of a line is removed. Their texts helped to tune the quick test for lines that"
-                        + " need dividing. Intervals are 95% intervals by article, widened to exact"
+                        + " trained on these sites." + Table.BIAS_NOTE
+                        + " Intervals are 95% intervals by article, widened to exact"
                         + " binomial bounds where errors are few.",
                 "Classifier | Rows | Spam | F1 | Precision | Recall | On-topic recall | Mean F1 of sites with spam",
                 rows);

@@ -47,8 +47,12 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
         UnseenData unseen = new UnseenData(classifier, seed);
         TrainingTables training = new TrainingTables(folder, labels, classifier, quick, seed);
 
+        String method = UnseenArticles.CAVEAT
+                + "\n\nThe articles are rebuilt from their labelled lines, without blank lines. These affect which lines"
+                + " are joined into one paragraph, so the scores differ from those of `bench templates`, which cleans"
+                + " the articles as they were scraped.";
         List<Table> tables = new ArrayList<>();
-        tables.add(DetailTables.metrics("Held-out sites", UnseenArticles.CAVEAT, sets, seed)
+        tables.add(DetailTables.metrics("Held-out sites", method, sets, seed)
                 .withChart("Spam F1, higher is better", "F1", "Classifier", "Set"));
         progress.accept("training label files");
         tables.add(training.labelFiles(hashes));
@@ -74,7 +78,7 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
         return new ScoreReport(
                         "quality", "Accuracy of the network", tables, hashes, articles.describe() + "; seed " + seed)
                 .withFinding(
-                        "On the English development sites, spam F1 is %.3f and on-topic recall is %.1f%%.",
+                        "On the English development sites, read without blank lines, spam F1 is %.3f and on-topic recall is %.1f%%.",
                         english.f1().value(), 100 * english.kept().value());
     }
 
@@ -89,7 +93,7 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
             TestSplices.byKind(all)
                     .forEach((kind, own) -> rows.add(List.of(
                             generator.title, kind, own.size(), own.isEmpty() ? "–" : SpamScores.dropped(own, seed))));
-            text.append(" " + generator.title + ": " + generator.description + ".");
+            text.append("\n\nGenerator " + generator.title + " " + generator.description);
         }
         return new Table("Spliced articles", text.toString(), "Generator | Kind | Rows | Dropped", rows);
     }

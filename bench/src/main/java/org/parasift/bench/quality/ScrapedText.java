@@ -111,9 +111,8 @@ public final class ScrapedText {
         });
         SpamScores.ofRules(test.stream().filter(Example::counts).toList(), SEED)
                 .forEach((rule, scores) -> rows.add(row(rule, scores)));
-        String text = describe(test) + ", model-labelled. The model was not trained on these sites, but these articles"
-                + " informed the choice between two thresholds. The development set has other articles from the same sites. Intervals are 95%"
-                + " intervals by article.";
+        String text = describe(test) + ", model-labelled. The model was not trained on these sites." + Table.BIAS_NOTE
+                + " Intervals are 95% intervals by article.";
         String head = "Classifier | Spam F1 | Spam lines removed | Story lines kept | Mean F1 of sites with spam";
         return new Table("Test set", text, head, rows).withChart("Spam F1, higher is better", "Spam F1", "Classifier");
     }
@@ -169,9 +168,8 @@ public final class ScrapedText {
         }
         return new Table(
                 "Drop threshold on the development set",
-                describe(development) + ". The model's settings were chosen on this set, so the figures are"
-                        + " optimistically biased. The fractions are averaged by site, because a few sites have most of"
-                        + " the spam.",
+                describe(development) + "." + Table.BIAS_NOTE
+                        + " The fractions are averaged by site, because a few sites have most of the spam.",
                 "Threshold | Spam lines removed | Story lines kept | Spam F1",
                 rows);
     }

@@ -27,9 +27,9 @@ enum TestSplices {
      */
     LAYERED(
             "B",
-            "all kinds at once in each article; one to three paragraphs of prose on another topic and one from another"
-                    + " site's article on geopolitics at any place, three to eight held-out headlines behind the end, the"
-                    + " title first and again"),
+            "inserts all kinds into each article. One to three paragraphs on another topic, and one from another site's"
+                    + " article on geopolitics, go in any position. Three to eight held-out headlines follow the story."
+                    + " The title comes first, and is repeated."),
 
     /**
      * One kind an article: the beginning of another story inside the body, prose from the middle of an article on
@@ -37,10 +37,10 @@ enum TestSplices {
      */
     SINGLE(
             "C",
-            "one kind an article; the first one to four paragraphs of an article on another topic, or one or"
-                    + " two from the middle of one on geopolitics, inside the body; a decorated list of three to seven titles"
-                    + " of other articles behind the end; the title first and again anywhere, as it is, in capitals or"
-                    + " with the site’s name");
+            "inserts one kind per article. Unrelated prose is the first one to four paragraphs of an article on another"
+                    + " topic, and geopolitical prose is one or two from the middle of an article. Both go inside the"
+                    + " story. A teaser tail is a decorated list of three to seven other titles after the story. A"
+                    + " repeated title can be anywhere, and may be in capitals or include the site's name.");
 
     private static final List<String> DECORATIONS = List.of("%s", "» %s", "%s (video)", "%s — 3 hours ago");
     private static final List<String> HEADS =

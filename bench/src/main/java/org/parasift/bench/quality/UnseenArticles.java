@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.bench.report.BenchException;
+import org.parasift.bench.report.Table;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -43,9 +44,7 @@ public record UnseenArticles(Map<String, List<Example>> sets, SplicingPool pool,
     public static final List<String> FILES =
             List.of(ENGLISH, ScrapedText.DEVELOPMENT_LABELS, MORE_SITES, TopicData.DEVELOPMENT);
 
-    static final String CAVEAT =
-            "The network was not trained on these model-labelled articles, but they guided its design,"
-                    + " so the figures are optimistically biased.";
+    static final String CAVEAT = "The network was not trained on these model-labelled articles." + Table.BIAS_NOTE;
 
     private static final int MAX_HOSTS = 150;
     private static final int QUICK_ARTICLES = 20;

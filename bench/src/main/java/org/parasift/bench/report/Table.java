@@ -16,6 +16,10 @@ import org.parasift.train.report.internal.Html;
  */
 public record Table(
         String title, String text, List<String> head, List<List<TableValue>> rows, Optional<BarChart> chart) {
+    /** Marks a table whose data influenced the model. It names a path, because a report can be written to any folder. */
+    public static final String BIAS_NOTE =
+            " The figures are biased in Parasift's favour; see `docs/reference/results.md#bias`.";
+
     /** Longer cells make their column wrap on narrow screens. */
     private static final int SHORT_CELL = 24;
 
@@ -128,7 +132,9 @@ public record Table(
         List<String> styles =
                 IntStream.range(0, head.size()).mapToObj(this::style).toList();
         StringBuilder page = new StringBuilder("<h2>" + Html.escape(title) + "</h2>\n");
-        page.append(Markup.paragraph("<p>", text));
+        for (String paragraph : text.split("\n\n", -1)) {
+            page.append(Markup.paragraph("<p>", paragraph));
+        }
         chart.ifPresent(bars -> page.append(bars.html()));
         page.append("<div class=\"scroll\" tabindex=\"0\"><table class=\"results\">\n<thead>");
         line(page, "th", styles, head.stream().map(TableValue::of).toList());

@@ -142,10 +142,9 @@ public final class TopicRun {
             add.accept("one keyword", withFewerKeywords(results, label, 1));
             add.accept("two keywords", withFewerKeywords(results, label, 2));
         }
-        String text = "Random English articles that were not trained on. Three settings were revised after an"
-                + " earlier candidate had been scored on them, so the figures are slightly optimistic. They come from"
+        String text = "Random English articles that were not trained on." + Table.BIAS_NOTE + " The articles come from"
                 + " the collections of the development set, and were model-labelled from title and lead without seeing"
-                + " predictions. The baselines keep articles with at least one or two of these word stems: "
+                + " predictions.\n\nThe baselines keep articles with at least one or two of these word stems: "
                 + KEYWORDS + ". Intervals are exact binomial 95% intervals.";
         return new Table("Test set", text, "Label | System | Articles | Dropped | Fraction dropped", rows)
                 .withChart("Fraction dropped", "Fraction dropped", "System", "Label");
@@ -247,10 +246,9 @@ public final class TopicRun {
         List<List<Object>> rows = new ArrayList<>();
         sets.forEach((name, results) -> rows.add(labelCounts(name, results)));
         rows.add(labelCounts("multi-dev-2, missed", missed));
-        String text = "No article was trained on, and the margins are computed from other articles. But all of these"
-                + " figures informed the settings of the weights and margins, so they are optimistically biased. Some"
-                + " articles of `multi-dev` were selected by their headline and are easier. The last row has articles"
-                + " that were collected because release 0.6.0 dropped them. Articles that are not checked are kept.";
+        String text = "No article was trained on, and the margins are computed from other articles." + Table.BIAS_NOTE
+                + " The last row has hard cases, which were selected from another model's errors."
+                + " Articles that are not checked are kept.";
         return new Table("Other languages", text, "Set | " + LABEL_COUNTS, rows);
     }
 

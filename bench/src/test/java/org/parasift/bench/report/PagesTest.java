@@ -135,4 +135,11 @@ class PagesTest {
         String xml = page.replace("<!doctype html>", "").replaceAll("<((?:meta|link) [^>]*)>", "<$1/>");
         return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(xml)));
     }
+
+    @Test
+    void aBlankLineStartsAParagraph() {
+        Table table = new Table("Scores", "One.\n\nTwo.", "F1", List.of(List.<Object>of(0.5)));
+        assertThat(table.html()).contains("<p>One.</p>\n<p>Two.</p>");
+        assertThat(table.markdown()).contains("One.\n\nTwo.");
+    }
 }

@@ -118,8 +118,8 @@ public final class SegmentBenchmark {
         rows.addAll(rows("true lines", scrape(articles, Scraper.TRUE_LINES), withWholeLines()));
         String text =
                 "The " + articles.size() + " English articles of the blind test set, with their line breaks replaced."
-                        + " They are model-labelled, and nothing was trained on these sites. The margin that protects sentences"
-                        + " was raised after a first run on them; no other setting used their labels. Their texts helped to tune the quick test for lines that need dividing. All figures count"
+                        + " They are model-labelled, and nothing was trained on these sites." + Table.BIAS_NOTE
+                        + "\n\nAll figures count"
                         + " characters, with 95% intervals by article. The sentence splitter is the JDK's `BreakIterator`, followed"
                         + " by the built-in model. A story sentence is cut if only a part of it is removed; headlines and captions"
                         + " count as sentences.";

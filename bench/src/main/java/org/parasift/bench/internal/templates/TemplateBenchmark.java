@@ -64,22 +64,19 @@ public final class TemplateBenchmark {
                 table(
                         "English, development set",
                         describe(englishSites)
-                                + " The thresholds of the templates and of the counting rule were chosen on these lines, so"
-                                + " both results are optimistically biased. Two sites supply most of the boilerplate."
-                                + " `bench quality` reads these lines without their blank lines, and so scores the model"
-                                + " differently.",
+                                + Table.BIAS_NOTE
+                                + " The counting rule was tuned on these lines too. Two sites supply most of the boilerplate."
+                                + "\n\nThe articles are cleaned as they were scraped. `bench quality` scores the same lines without"
+                                + " the blank lines between them. These affect which lines are joined into one paragraph, so its"
+                                + " F1 differs from that of the model alone.",
                         bySite(englishSites)),
                 table(
                         "Other languages, development set",
-                        describe(otherSites)
-                                + " The model was not trained on these sites, but its settings and the thresholds of the"
-                                + " templates were chosen on these lines.",
+                        describe(otherSites) + " The model was not trained on these sites." + Table.BIAS_NOTE,
                         bySite(otherSites)),
                 table(
                         "Other languages, test set",
-                        describe(otherTest)
-                                + " These are other articles from the same sites, whose labels informed only the choice"
-                                + " between two thresholds of the model.",
+                        describe(otherTest) + " These are other articles from the same sites." + Table.BIAS_NOTE,
                         bySite(otherTest)),
                 table(
                         "Recurring lines of the training sites",
