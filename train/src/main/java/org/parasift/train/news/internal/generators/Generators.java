@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 import org.parasift.train.news.internal.segments.Scraper;
 
 /**
@@ -20,7 +21,8 @@ import org.parasift.train.news.internal.segments.Scraper;
  */
 public final class Generators {
     private static final Map<String, Generator> ALL = list();
-    private static final Set<String> CORRECTIONS = Set.of("interviews", "previews");
+    private static final Set<String> CORRECTIONS =
+            Set.of("interviews", "previews", "captions", "running-reports", "short-sentences", "sections");
 
     private final Pools pools;
 
@@ -32,7 +34,7 @@ public final class Generators {
         Map<String, Generator> all = new LinkedHashMap<>();
 
         // Story text that resembles boilerplate.
-        all.put("live-blogs", editing(Genres::liveBlog));
+        all.put("live-blogs", editing(draft -> Genres.liveBlog(draft, "entry-times", SyntheticParagraph::spam)));
         all.put("timelines", editing(Genres::timeline));
         all.put("short-items", editing(Genres::shortItem));
         all.put("posts", editing(Genres::post));
@@ -70,6 +72,10 @@ public final class Generators {
         // Corrections.
         all.put("interviews", Interviews::generate);
         all.put("previews", Pages::previews);
+        all.put("captions", Captions::generate);
+        all.put("running-reports", RunningReports::generate);
+        all.put("short-sentences", ShortSentences::generate);
+        all.put("sections", Sections::generate);
         return all;
     }
 
@@ -81,6 +87,11 @@ public final class Generators {
     /** Returns whether a generator's texts train only in a short phase after the last epoch. */
     public static boolean isCorrection(String name) {
         return CORRECTIONS.contains(name);
+    }
+
+    /** Returns whether a correction overrules some labels of a generator's texts, so that its phase must not repeat them. */
+    public static boolean isOverruled(String name) {
+        return name.equals("live-blogs"); // "running-reports" labels the times of entries as story
     }
 
     /** Runs a generator. It returns fewer texts than its count if the sources lack the material. */

@@ -3,6 +3,7 @@ package org.parasift.train.news.internal.generators;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.Prose;
@@ -23,10 +24,15 @@ final class Genres {
 
     private Genres() {}
 
-    /** Continues a story with entries from other articles on its topic, each with a time and often a heading. */
-    static void liveBlog(Draft draft) {
+    /**
+     * Continues a story with entries from other articles on its topic, each with a time and often a heading.
+     *
+     * @param englishTimes the list of {@link Phrases} with the English formats of a time
+     * @param timeLabel labels the time of an entry
+     */
+    static void liveBlog(Draft draft, String englishTimes, Function<String, SyntheticParagraph> timeLabel) {
         Draws draws = draft.draws;
-        String time = draws.pick(Phrases.list(draft.isEnglish() && !draws.oneIn(4) ? "entry-times" : "numeric-times"));
+        String time = draws.pick(Phrases.list(draft.isEnglish() && !draws.oneIn(4) ? englishTimes : "numeric-times"));
         String ending = draft.isEnglish() && draws.oneIn(2) ? draws.pick(Phrases.list("entry-endings")) : "";
         boolean hasAuthors = draws.oneIn(5);
         boolean timeIsFirst = !draws.oneIn(3);
@@ -44,8 +50,7 @@ final class Genres {
                 draft.addStory(entry.title());
             }
             draft.lines.add(
-                    timeIsFirst ? start : draft.lines.size(),
-                    SyntheticParagraph.spam(Phrases.fill(time, draws.random())));
+                    timeIsFirst ? start : draft.lines.size(), timeLabel.apply(Phrases.fill(time, draws.random())));
             if (hasAuthors) {
                 draft.lines.add(SyntheticParagraph.spam(draws.phrase("people"), Kinds.BYLINE));
             }
@@ -56,7 +61,7 @@ final class Genres {
         draft.sometimesSurround();
     }
 
-    /** Makes a timeline. Its dates are story, unlike the times of a live blog. */
+    /** Makes a timeline, whose dates are story. */
     static void timeline(Draft draft) {
         Draws draws = draft.draws;
         String date = draft.isEnglish() ? draws.pick(Phrases.list("day")) : "{19/20}{1/2}{digits}";

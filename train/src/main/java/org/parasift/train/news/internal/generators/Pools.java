@@ -130,7 +130,7 @@ final class Pools {
     }
 
     /** Labels the prose of an article as story. Its other lines are only context. */
-    private LabelledText withProseAsStory(Story story) {
+    LabelledText withProseAsStory(Story story) {
         List<SyntheticParagraph> lines = story.lines().stream()
                 .map(line -> new SyntheticParagraph(line, false, "", isOwnProse(line, story)))
                 .toList();

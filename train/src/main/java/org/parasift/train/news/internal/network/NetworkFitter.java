@@ -122,6 +122,7 @@ final class NetworkFitter {
         List<Sample> earlier = schedule(samples);
         int replayed = (int) (settings.number("network.corrections.replay-fraction") * earlier.size());
         List<Sample> mixed = new ArrayList<>(earlier.subList(0, replayed));
+        mixed.removeIf(sample -> sample.source() == Sample.Source.OVERRULED);
         samples.stream()
                 .filter(sample -> sample.source() == Sample.Source.CORRECTION)
                 .forEach(mixed::add);

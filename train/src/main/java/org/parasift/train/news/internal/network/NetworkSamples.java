@@ -71,7 +71,7 @@ final class NetworkSamples {
     private static NetworkSamples generated(Generators generators, String name, Settings settings) {
         NetworkSamples samples = new NetworkSamples(settings, settings.seed() + name.hashCode());
         for (GeneratedText text : generators.generate(name, samples.random.split())) {
-            samples.addGenerated(text, generators.weight(name), Generators.isCorrection(name));
+            samples.addGenerated(text, generators.weight(name), name);
         }
         return samples;
     }
@@ -92,15 +92,24 @@ final class NetworkSamples {
         }
     }
 
-    private void addGenerated(GeneratedText generated, double weight, boolean isCorrection) {
+    private void addGenerated(GeneratedText generated, double weight, String generator) {
         boolean isDamaged = generated.scraper() == Scraper.TRUE_LINES
                 && random.nextDouble() < settings.number("network.layouts.generated-probability");
-        Source source = generated.hidesCohesion() && !isDamaged ? Source.NOTICES : Source.DERIVED;
         add(
                 generated.text(),
                 isDamaged ? any(DAMAGING) : generated.scraper(),
-                isCorrection ? Source.CORRECTION : source,
+                source(generator, generated.hidesCohesion() && !isDamaged),
                 weight);
+    }
+
+    private static Source source(String generator, boolean hidesCohesion) {
+        if (Generators.isCorrection(generator)) {
+            return Source.CORRECTION;
+        }
+        if (Generators.isOverruled(generator)) {
+            return Source.OVERRULED;
+        }
+        return hidesCohesion ? Source.NOTICES : Source.DERIVED;
     }
 
     private void addGroundTruth(NetworkData data) {

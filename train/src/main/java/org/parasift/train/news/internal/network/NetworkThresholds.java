@@ -77,7 +77,9 @@ record NetworkThresholds(
         if (lines.stream().map(row -> row.unit.spam() >= 0.5).distinct().count() < 2) {
             throw new TooFewRowsException("the held-out sites have no randomly selected articles with both labels");
         }
-        Calibration.Platt platt = calibrate(lines);
+        Calibration.Platt fitted = calibrate(lines);
+        Calibration.Platt platt =
+                new Calibration.Platt(fitted.slope(), fitted.intercept() + settings.number("network.offset"));
         double lowest = settings.number("network.min-drop-threshold");
         double floor = (StrictMath.log(lowest / (1 - lowest)) - platt.intercept()) / platt.slope();
         ToDoubleFunction<Scored> byLine = row -> row.unit.spam() < 0.5 ? 1 : 0;
@@ -96,7 +98,7 @@ record NetworkThresholds(
         double drop = Math.rint(10_000 * platt.apply(Logistic.of(english))) / 10_000;
         Network.Offsets offsets = new Network.Offsets(
                 (float) Math.min(0, english - other),
-                (float) Math.min(0, english - flattened),
+                (float) Math.min(settings.number("network.flattened.max-offset"), english - flattened),
                 settings.floatNumber("network.attached.offset"));
         double review = Math.min(drop, settings.number("calibration.review-threshold"));
         TemplateThresholds templates = new TemplateThresholds(

@@ -21,6 +21,8 @@ record Sample(String site, Source source, List<Unit> units) {
         NOTICES,
         /** A generated text that trains only after the last epoch. */
         CORRECTION,
+        /** A generated text that trains only in the epochs, because a correction contradicts it. */
+        OVERRULED,
         /** The ground truth of a page, whose conventions differ from the label guide. */
         GROUND_TRUTH,
         /** The same for a page whose lines a scraper has merged, of which there is no other real example. */

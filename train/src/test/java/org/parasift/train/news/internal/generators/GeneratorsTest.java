@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
@@ -43,6 +44,10 @@ class GeneratorsTest {
             voices             story  We will not give up the bridge or the river\\.
             interviews         story  Tell .* about .*
             previews           story  The envoys .*…
+            captions           story  A ferry .* Monday.?.AP Photo/Bo Ek.
+            running-reports    story  [0-9:]+ [ap].m..*
+            short-sentences    story  Join our club The talks failed.
+            sections           story  .*(Africa|Asia).*
             paywalls           spam   Join our club
             written-lines      spam   Kövess minket
             english-prompts    spam   .*newsletter.*
@@ -97,6 +102,17 @@ class GeneratorsTest {
                 .filteredOn(line -> line.text().startsWith("The envoys"))
                 .isNotEmpty()
                 .noneMatch(SyntheticParagraph::spam);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "captions, .AP Photo/Bo Ek.",
+        "running-reports, Published.*",
+        "short-sentences, Join our club",
+        "sections, .*(Africa|Asia)"
+    })
+    void aCorrectionAlsoHasItsLookalikesAsSpam(String name, String pattern) {
+        assertThat(lines(name)).anyMatch(line -> line.spam() && line.text().matches(pattern));
     }
 
     @Test
@@ -154,7 +170,7 @@ class GeneratorsTest {
     private static Story story(String country) {
         List<String> lines = numbered(
                 "The envoys of " + country
-                        + " met for round # of the talks on the border, and agreed to send more observers to the river before the winter.");
+                        + " met for round # of the talks on the border, and agreed to send more observers to the river before the winter. The talks failed.");
         return new Story(country, country, "en", "Talks in " + country, lines);
     }
 
@@ -162,6 +178,7 @@ class GeneratorsTest {
         List<SyntheticParagraph> lines = new ArrayList<>();
         story.lines().forEach(line -> lines.add(SyntheticParagraph.own(line)));
         lines.add(SyntheticParagraph.own("\"We will not give up the bridge or the river,\" she said."));
+        lines.add(SyntheticParagraph.own("A ferry leaves the harbour on Monday. (AP Photo/Bo Ek)"));
         lines.add(SyntheticParagraph.spam("By Ann Lee", Kinds.BYLINE));
         lines.add(SyntheticParagraph.spam("Join our club", Kinds.PROMO));
         return new LabelledText(story.site(), "en", lines);

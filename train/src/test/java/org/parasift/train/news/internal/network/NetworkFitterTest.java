@@ -23,7 +23,9 @@ class NetworkFitterTest {
     private static final Settings SETTINGS = Settings.defaults()
             .with("network.table-size", 4096)
             .with("network.state-size", 8)
-            .with("network.batch-size", 10);
+            .with("network.batch-size", 10)
+            .with("network.corrections.replay-fraction", "0.06")
+            .with("network.corrections.embedding-rate", "0.03");
     private static final Model PARTS = ParagraphClassifier.builtIn().model();
     private static final SubwordVectors VECTORS =
             NetworkRows.networkOf(PARTS).orElseThrow().vectors();
@@ -45,9 +47,25 @@ class NetworkFitterTest {
         assertThat(scoreOfQuestion(100, frozen)).isCloseTo(scoreOfQuestion(0, frozen), within(1e-4));
     }
 
+    @Test
+    void overruledTextsTrainInTheEpochsButAreNotReplayed() {
+        Sample derived = sample(SyntheticParagraph.spam(QUESTION), Sample.Source.DERIVED);
+        Sample overruled = sample(SyntheticParagraph.spam(QUESTION), Sample.Source.OVERRULED);
+        Settings withoutReplay = SETTINGS.with("network.corrections.replay-fraction", 0);
+        Settings withReplay = SETTINGS.with("network.corrections.replay-fraction", 1);
+
+        assertThat(scoreOfQuestion(overruled, 100, withReplay))
+                .isEqualTo(scoreOfQuestion(derived, 100, withoutReplay))
+                .isNotEqualTo(scoreOfQuestion(derived, 100, withReplay));
+    }
+
     private double scoreOfQuestion(int corrections, Settings settings) {
+        return scoreOfQuestion(labelled, corrections, settings);
+    }
+
+    private double scoreOfQuestion(Sample earlier, int corrections, Settings settings) {
         List<Sample> samples = new ArrayList<>(Collections.nCopies(corrections, correction));
-        samples.addAll(Collections.nCopies(20, labelled));
+        samples.addAll(Collections.nCopies(20, earlier));
         Network network = NetworkFitter.fit(samples, VECTORS, settings);
         return NetworkThresholds.score(network, List.of(labelled)).get(1).logOdds();
     }
