@@ -56,7 +56,7 @@
 
     <error_prone.version>2.42.0</error_prone.version>
     <nullaway.version>0.14.4</nullaway.version>
-    <palantir-java-format.version>2.81.0</palantir-java-format.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <!-- Random texts that the tokenizer and ICU4J must agree on. -->
     <parasift.differential>2000</parasift.differential>

@@ -31,9 +31,10 @@ class BenchmarkListTest {
 
     @Test
     void everyClassWhoseNameSaysBenchHasBenchmarksAndOnlyThose() {
-        assertThat(benchmarkClasses()).allSatisfy(type -> assertThat(BenchmarkMethods.of(type))
-                .as(type.getSimpleName())
-                .isNotEmpty());
+        assertThat(benchmarkClasses())
+                .allSatisfy(type -> assertThat(BenchmarkMethods.of(type))
+                        .as(type.getSimpleName())
+                        .isNotEmpty());
     }
 
     @Test

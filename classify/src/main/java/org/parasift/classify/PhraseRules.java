@@ -112,8 +112,9 @@ final class PhraseRules {
 
     /** Returns whether any paragraph contains a phrase. */
     boolean matches(Article article) {
-        return article.paragraphs().stream().anyMatch(paragraph -> !winners(List.of(article.text(paragraph)))
-                .isEmpty());
+        return article.paragraphs().stream()
+                .anyMatch(
+                        paragraph -> !winners(List.of(article.text(paragraph))).isEmpty());
     }
 
     /**

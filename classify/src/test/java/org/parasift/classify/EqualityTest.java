@@ -25,10 +25,10 @@ class EqualityTest {
     @Test
     void resultsForTheSameTextAreEqual() {
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
-        List<Function<Article, Object>> results =
-                List.of(classifier::classify, classifier::explain, article -> ArticleCleaner.of(classifier)
-                        .clean(article)
-                        .removed());
+        List<Function<Article, Object>> results = List.of(
+                classifier::classify,
+                classifier::explain,
+                article -> ArticleCleaner.of(classifier).clean(article).removed());
         for (Function<Article, Object> result : results) {
             Object same = result.apply(article("Follow us on Twitter"));
             assertThat(result.apply(article("Follow us on Twitter")))

@@ -40,8 +40,9 @@ class SegmentsTest {
         assertThat(result.text(0)).isEqualTo(result.text());
         assertThat(result.verdicts()).singleElement().matches(line -> line.decision() != Decision.DROP);
         assertThat(result.removedCount()).isZero();
-        assertThat(result.removed()).hasSize(result.removedSegmentCount()).noneMatch(span -> span.reason()
-                .isEmpty());
+        assertThat(result.removed())
+                .hasSize(result.removedSegmentCount())
+                .noneMatch(span -> span.reason().isEmpty());
     }
 
     @ParameterizedTest

@@ -91,12 +91,14 @@ class CommandsTest {
     @Test
     void wholeSitesAreHeldOutOnRequest() throws IOException {
         StringBuilder rows = new StringBuilder();
-        Files.readString(Run.SEEDS.resolve("labels.csv")).lines().forEach(line -> rows.append(
-                        line.startsWith("article,")
-                                ? "site,"
-                                : line.startsWith("00") && line.charAt(2) < '3' ? "a.com," : "b.com,")
-                .append(line)
-                .append('\n'));
+        Files.readString(Run.SEEDS.resolve("labels.csv"))
+                .lines()
+                .forEach(line -> rows.append(
+                                line.startsWith("article,")
+                                        ? "site,"
+                                        : line.startsWith("00") && line.charAt(2) < '3' ? "a.com," : "b.com,")
+                        .append(line)
+                        .append('\n'));
         Run run = Run.in(root, rows.toString(), "train", "-", "--held-out", "site", "-o", root.resolve("sites.psm"));
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).contains("held out  by site: 2 groups of sites, 2 folds");

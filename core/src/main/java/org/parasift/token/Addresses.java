@@ -21,18 +21,17 @@ final class Addresses {
     /** Returns the first address at or after {@code from}, packed for {@link #start} and {@link #end}, or -1. */
     static long find(char[] chars, int from, int to) {
         for (int i = from; i < to; i++) {
-            long span =
-                    switch (chars[i]) {
-                        case ':' -> scheme(chars, from, i, to);
-                        case 'w', 'W' -> world(chars, from, i, to);
-                        case '/' -> hostAndPath(chars, from, i, to);
-                        case '@' -> {
-                            long mail = mail(chars, from, i, to);
-                            yield mail >= 0 ? mail : handle(chars, from, i, to);
-                        }
-                        case '#' -> handle(chars, from, i, to);
-                        default -> -1;
-                    };
+            long span = switch (chars[i]) {
+                case ':' -> scheme(chars, from, i, to);
+                case 'w', 'W' -> world(chars, from, i, to);
+                case '/' -> hostAndPath(chars, from, i, to);
+                case '@' -> {
+                    long mail = mail(chars, from, i, to);
+                    yield mail >= 0 ? mail : handle(chars, from, i, to);
+                }
+                case '#' -> handle(chars, from, i, to);
+                default -> -1;
+            };
             if (span >= 0) {
                 return span;
             }

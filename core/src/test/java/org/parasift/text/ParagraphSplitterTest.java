@@ -39,8 +39,9 @@ class ParagraphSplitterTest {
                 .map(p -> p.block() + ":" + article.text(p))
                 .toList();
         assertThat(String.join(" | ", found)).isEqualTo(real(expected));
-        assertThat(article.paragraphs()).allSatisfy(p -> assertThat(p.length())
-                .isEqualTo(article.text(p).length()));
+        assertThat(article.paragraphs())
+                .allSatisfy(
+                        p -> assertThat(p.length()).isEqualTo(article.text(p).length()));
     }
 
     /** Covers control characters, spaces of all widths, the soft hyphen, directional marks, joiners and the BOM. */

@@ -72,8 +72,9 @@ class UnavailableCharsetTest {
         assertThat(read("a.eml", multipart("mixed", body, "Content-Disposition: attachment\n" + legacy)))
                 .containsExactly("Bore da");
         assertThat(read("a.eml", multipart("mixed", body, "Content-Type: message/rfc822\n\n" + legacy)))
-                .satisfiesExactly(first -> assertThat(first).isEqualTo("Bore da"), second -> assertThat(second)
-                        .contains(ERROR));
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("Bore da"),
+                        second -> assertThat(second).contains(ERROR));
     }
 
     private static String fill(String file, String text) {

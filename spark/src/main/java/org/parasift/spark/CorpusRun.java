@@ -248,9 +248,10 @@ final class CorpusRun {
     /** Infers the columns of JSON objects and tables. Reads all objects, and one row of each table. */
     private StructType members(List<Slice> slices) {
         JavaRDD<String> members = RecordRows.objects(context.parallelize(slices, slices.size()), reader);
-        StructType found = typesOfLines(slices).orElseGet(() -> spark.read()
-                .json(spark.createDataset(members.rdd(), Encoders.STRING()))
-                .schema());
+        StructType found = typesOfLines(slices)
+                .orElseGet(() -> spark.read()
+                        .json(spark.createDataset(members.rdd(), Encoders.STRING()))
+                        .schema());
         return withoutReplaced(ExactNumbers.preserve(found, members));
     }
 

@@ -71,8 +71,9 @@ final class ParquetColumns {
 
     private static DataType common(Map<DataType, Long> values, boolean large) {
         List<DataType> sorted = values.entrySet().stream()
-                .sorted(Map.Entry.<DataType, Long>comparingByValue().reversed().thenComparing(type -> type.getKey()
-                        .json()))
+                .sorted(Map.Entry.<DataType, Long>comparingByValue()
+                        .reversed()
+                        .thenComparing(type -> type.getKey().json()))
                 .map(Map.Entry::getKey)
                 .toList();
         DataType common = sorted.get(0);

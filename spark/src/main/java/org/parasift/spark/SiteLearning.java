@@ -43,8 +43,10 @@ record SiteLearning(SiteTemplates file, Consumer<TemplateLearner.Result> listene
         RenamedSites renamed = new RenamedSites(file);
         Set<String> sites = renamed.literalSites();
         if (!sites.isEmpty()) {
-            corpus.map(RENAMINGS, articles -> articles.flatMap(text -> RenamedSites.find(text, sites).stream())
-                            .map(names -> RowFactory.create(names.literal(), names.publisher())))
+            corpus.map(
+                            RENAMINGS,
+                            articles -> articles.flatMap(text -> RenamedSites.find(text, sites).stream())
+                                    .map(names -> RowFactory.create(names.literal(), names.publisher())))
                     .distinct()
                     .collectAsList()
                     .forEach(row -> renamed.add(new RenamedSites.Renaming(row.getString(0), row.getString(1))));

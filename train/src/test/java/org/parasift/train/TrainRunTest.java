@@ -161,8 +161,9 @@ class TrainRunTest {
                 .isEqualTo(evaluation.scores());
         assertThat(evaluation.scores().intervals())
                 .containsAllEntriesOf(quick.scores().intervals());
-        assertThat(quick.baselines().values()).hasSize(3).allSatisfy(rule -> assertThat(rule.intervals())
-                .isEmpty());
+        assertThat(quick.baselines().values())
+                .hasSize(3)
+                .allSatisfy(rule -> assertThat(rule.intervals()).isEmpty());
     }
 
     @Test

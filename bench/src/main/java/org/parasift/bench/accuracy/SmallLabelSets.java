@@ -63,8 +63,8 @@ public final class SmallLabelSets {
         orders.put("in page order", pools.stream().map(this::inPageOrder).toList());
         for (int size : sizes) {
             if (pools.stream().allMatch(pool -> pool.size() >= size)) {
-                orders.forEach(
-                        (name, own) -> add(size + " " + name, own.stream().map(pool -> pool.subList(0, size))));
+                orders.forEach((name, own) ->
+                        add(size + " " + name, own.stream().map(pool -> pool.subList(0, size))));
             }
         }
         return this;
@@ -72,10 +72,13 @@ public final class SmallLabelSets {
 
     /** Adds a row for two articles of every site that has more. */
     public SmallLabelSets withTwoPerSite() {
-        add(PER_SITE + " per site", IntStream.range(0, draws).mapToObj(seed -> bySite(shuffled(articles, seed)).stream()
-                .filter(site -> site.size() > PER_SITE)
-                .flatMap(site -> site.stream().limit(PER_SITE))
-                .toList()));
+        add(
+                PER_SITE + " per site",
+                IntStream.range(0, draws)
+                        .mapToObj(seed -> bySite(shuffled(articles, seed)).stream()
+                                .filter(site -> site.size() > PER_SITE)
+                                .flatMap(site -> site.stream().limit(PER_SITE))
+                                .toList()));
         return this;
     }
 

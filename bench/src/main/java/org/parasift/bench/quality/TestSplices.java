@@ -143,13 +143,12 @@ enum TestSplices {
             for (String kind : KINDS) {
                 SplittableRandom random = random(host.id() + " " + kind, seed);
                 SplicedArticle draft = new SplicedArticle(host.paragraphs());
-                boolean inserted =
-                        switch (kind) {
-                            case UNRELATED -> proseInside(draft, host, kind, pool.others(), random);
-                            case GEOPOLITICAL -> proseInside(draft, host, kind, pool.alike(), random);
-                            case TAIL -> tail(draft, host, pool, random);
-                            default -> repeat(draft, host, random);
-                        };
+                boolean inserted = switch (kind) {
+                    case UNRELATED -> proseInside(draft, host, kind, pool.others(), random);
+                    case GEOPOLITICAL -> proseInside(draft, host, kind, pool.alike(), random);
+                    case TAIL -> tail(draft, host, pool, random);
+                    default -> repeat(draft, host, random);
+                };
                 if (inserted) {
                     String id = "C-" + kind.replace(' ', '-') + "-" + host.id();
                     rows.addAll(draft.rows(id, host.site()));

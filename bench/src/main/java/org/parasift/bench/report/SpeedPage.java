@@ -33,9 +33,10 @@ public final class SpeedPage {
         Map<String, List<List<Measurement>>> byQuestion = new LinkedHashMap<>();
         List<PairedResult> pairs = PairedResult.inRaw(report.raw());
         Map<String, List<Measurement>> groups = unpairedGroups(report);
-        groups.values().forEach(group -> byQuestion
-                .computeIfAbsent(benchmark(group.get(0)) + group.get(0).question(), first -> new ArrayList<>())
-                .add(group));
+        groups.values()
+                .forEach(group -> byQuestion
+                        .computeIfAbsent(benchmark(group.get(0)) + group.get(0).question(), first -> new ArrayList<>())
+                        .add(group));
         List<List<List<Measurement>>> sections = new ArrayList<>(byQuestion.values());
         sections.sort(Comparator.comparingInt(
                 section -> rank(report.run(), section.get(0).get(0))));

@@ -52,8 +52,10 @@ public enum BenchText {
         List<String> make(int bytes, RandomGenerator random) {
             MarkovText english = new MarkovText(seeds(), true);
             List<MarkovText> others = mixedSample();
-            return collect(bytes, () -> (random.nextBoolean() ? english : others.get(random.nextInt(others.size())))
-                    .paragraph(random));
+            return collect(
+                    bytes,
+                    () -> (random.nextBoolean() ? english : others.get(random.nextInt(others.size())))
+                            .paragraph(random));
         }
     },
 

@@ -122,8 +122,10 @@ public class ShapesBench {
     @Benchmark
     @Label(value = "TokenizedArticle, new", ours = true)
     public long articleNew(Counters counters) {
-        return visit(counters, articles, article -> TokenizedArticle.of(article, tokenizer)
-                .tokens());
+        return visit(
+                counters,
+                articles,
+                article -> TokenizedArticle.of(article, tokenizer).tokens());
     }
 
     /** Tokenizes a whole article per call into a reused object. */

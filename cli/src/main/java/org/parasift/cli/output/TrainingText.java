@@ -136,12 +136,11 @@ public final class TrainingText {
         Corpus corpus = result.corpus();
         int counted = corpus.counted().size();
         int left = corpus.examples().size() - counted;
-        String groups =
-                switch (result.split().name()) {
-                    case "text" -> " of near-duplicate texts, ";
-                    case "site" -> " of sites, ";
-                    default -> " of articles that share sentences, ";
-                };
+        String groups = switch (result.split().name()) {
+            case "text" -> " of near-duplicate texts, ";
+            case "site" -> " of sites, ";
+            default -> " of articles that share sentences, ";
+        };
         return "data      " + from + ": "
                 + (corpus.plain() ? "" : Figures.count(corpus.articles().size(), "article") + ", ")
                 + Figures.count(counted, corpus.plain() ? "text" : "paragraph")

@@ -79,9 +79,11 @@ public final class DevelopmentFiles {
     /** Returns texts of 41 words, whose story also has the three words of the notice twice, or 20 times in the first. */
     public static String stories(int count) {
         Random random = new Random(4);
-        return lines(count, number -> record(number)
-                .put("document", "d" + number % 2)
-                .put("text", sentence(POLITICS, random) + ("\n" + NOTICE).repeat(number == 0 ? 20 : 2)));
+        return lines(
+                count,
+                number -> record(number)
+                        .put("document", "d" + number % 2)
+                        .put("text", sentence(POLITICS, random) + ("\n" + NOTICE).repeat(number == 0 ? 20 : 2)));
     }
 
     /** Returns articles in which the prompt is an unrelated paragraph, and the notice a digression. */
@@ -102,9 +104,11 @@ public final class DevelopmentFiles {
         String entries =
                 IntStream.range(0, 20).mapToObj(n -> "\n" + NOTICE + " " + n).collect(Collectors.joining());
         List<String> texts = List.of(prose, NOTICE, " ", prose + entries);
-        return lines(texts.size(), number -> record(number)
-                .put("genre", number < 3 ? "post" : "live blog")
-                .put("text", texts.get(number)));
+        return lines(
+                texts.size(),
+                number -> record(number)
+                        .put("genre", number < 3 ? "post" : "live blog")
+                        .put("text", texts.get(number)));
     }
 
     /** Writes two scrapers' texts of 16 pages. Each story ends in lines like the notice. */
@@ -116,12 +120,20 @@ public final class DevelopmentFiles {
                         () -> sentence(POLITICS, random) + "\n" + sentence(POLITICS, random) + ending)
                 .limit(16)
                 .toList();
-        write(folder, "html/html-dev.jsonl.xz", lines(16, number -> record(number)
-                .put("site", site.apply(number))
-                .put("body", bodies.get(number))));
-        write(folder, "html/scraped-dev.jsonl.xz", lines(32, number -> record(number / 2)
-                .put("scraper", "scraper" + number % 2)
-                .put("text", bodies.get(number / 2) + ("\n" + PROMPT).repeat(5))));
+        write(
+                folder,
+                "html/html-dev.jsonl.xz",
+                lines(
+                        16,
+                        number -> record(number).put("site", site.apply(number)).put("body", bodies.get(number))));
+        write(
+                folder,
+                "html/scraped-dev.jsonl.xz",
+                lines(
+                        32,
+                        number -> record(number / 2)
+                                .put("scraper", "scraper" + number % 2)
+                                .put("text", bodies.get(number / 2) + ("\n" + PROMPT).repeat(5))));
     }
 
     /** Returns the rows of articles with two story paragraphs, a {@link #PROMPT} and a {@link #NOTICE} as spam. */

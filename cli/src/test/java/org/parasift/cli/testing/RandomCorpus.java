@@ -74,18 +74,15 @@ public record RandomCorpus(List<Item> items, Format format, String content) {
         }
         List<Map<String, String>> rows = rows(items, format, random);
         String lineEnd = pick(random, List.of("\n", "\r\n"));
-        String content =
-                switch (format) {
-                    case CSV, CSV_PARAGRAPHS -> table(rows, ",", lineEnd);
-                    case TSV -> table(rows, "\t", lineEnd);
-                    case JSONL ->
-                        String.join(lineEnd, sometimesBroken(objects(rows).toList(), random));
-                    case JSONL_PARAGRAPHS -> objects(rows).collect(Collectors.joining(lineEnd));
-                    case JSON -> objects(rows).collect(Collectors.joining("," + lineEnd + "  ", "[", "]"));
-                    case JSON_IN_WRAPPER ->
-                        objects(rows).collect(Collectors.joining(",", "{\"articles\": [", "], \"n\": 1}"));
-                    case TEXT_FILES -> "";
-                };
+        String content = switch (format) {
+            case CSV, CSV_PARAGRAPHS -> table(rows, ",", lineEnd);
+            case TSV -> table(rows, "\t", lineEnd);
+            case JSONL -> String.join(lineEnd, sometimesBroken(objects(rows).toList(), random));
+            case JSONL_PARAGRAPHS -> objects(rows).collect(Collectors.joining(lineEnd));
+            case JSON -> objects(rows).collect(Collectors.joining("," + lineEnd + "  ", "[", "]"));
+            case JSON_IN_WRAPPER -> objects(rows).collect(Collectors.joining(",", "{\"articles\": [", "], \"n\": 1}"));
+            case TEXT_FILES -> "";
+        };
         String byteOrderMark = pick(random, List.of("", "", "\uFEFF"));
         return new RandomCorpus(items, format, byteOrderMark + content + pick(random, List.of("", lineEnd, lineEnd)));
     }
@@ -137,8 +134,9 @@ public record RandomCorpus(List<Item> items, Format format, String content) {
     }
 
     private static Stream<String> objects(List<Map<String, String>> rows) {
-        return rows.stream().map(row -> row.entrySet().stream()
-                .map(field -> JsonObject.quote(field.getKey()) + ":" + JsonObject.quote(field.getValue()))
-                .collect(Collectors.joining(", ", "{", "}")));
+        return rows.stream()
+                .map(row -> row.entrySet().stream()
+                        .map(field -> JsonObject.quote(field.getKey()) + ":" + JsonObject.quote(field.getValue()))
+                        .collect(Collectors.joining(", ", "{", "}")));
     }
 }

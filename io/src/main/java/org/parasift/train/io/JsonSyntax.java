@@ -45,9 +45,11 @@ final class JsonSyntax {
     static JsonNode exactTree(String object) {
         try (JsonParser parser = parser(object)) {
             parser.nextToken();
-            return JsonTrees.read(parser, () -> JsonTrees.mapper()
-                    .reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES));
+            return JsonTrees.read(
+                    parser,
+                    () -> JsonTrees.mapper()
+                            .reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                            .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES));
         } catch (IOException e) {
             throw broken(e);
         } catch (NumberFormatException e) {

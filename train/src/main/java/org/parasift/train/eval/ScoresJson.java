@@ -16,15 +16,17 @@ final class ScoresJson {
         json.put("accuracy", round(of.accuracy()));
         json.put("macroF1", round(of.macroF1()));
         ObjectNode perLabel = json.putObject("perLabel");
-        of.perLabel().forEach((label, figures) -> perLabel.putObject(label)
-                .put("precision", round(figures.precision()))
-                .put("recall", round(figures.recall()))
-                .put("f1", round(figures.f1()))
-                .put("support", figures.support()));
+        of.perLabel()
+                .forEach((label, figures) -> perLabel.putObject(label)
+                        .put("precision", round(figures.precision()))
+                        .put("recall", round(figures.recall()))
+                        .put("f1", round(figures.f1()))
+                        .put("support", figures.support()));
         ObjectNode perKind = json.putObject("perKind");
-        of.perKind().forEach((kind, figures) -> perKind.putObject(kind)
-                .put("recall", round(figures.recall()))
-                .put("support", figures.support()));
+        of.perKind()
+                .forEach((kind, figures) -> perKind.putObject(kind)
+                        .put("recall", round(figures.recall()))
+                        .put("support", figures.support()));
         ObjectNode confusion = json.putObject("confusion");
         of.confusion().forEach((truth, row) -> row.forEach(confusion.putObject(truth)::put));
         json.put("averagePrecision", round(of.averagePrecision()));

@@ -91,25 +91,23 @@ public sealed interface TrainerSpec {
         int bracket = text.indexOf('(');
         String name = bracket < 0 ? text : text.substring(0, bracket);
         Settings settings = new Settings(text, bracket);
-        TrainerSpec spec =
-                switch (name) {
-                    case "logistic" ->
-                        new Logistic(
-                                settings.parsed("epochs", 5, Integer::valueOf, "a whole number"),
-                                settings.number("rate", 1.0),
-                                settings.number("epsilon", 0.1));
-                    case "liblinear" ->
-                        new LibLinear(
-                                settings.one(
-                                        "loss", Map.of("logistic", LibLinear.Loss.LOGISTIC, "svm", LibLinear.Loss.SVM)),
-                                settings.number("cost", 1.0),
-                                settings.number("eps", 0.01),
-                                settings.one("balanced", Map.of("no", false, "yes", true)));
-                    case "naive-bayes" -> new NaiveBayes(settings.number("alpha", 1.0));
-                    default ->
-                        throw new IllegalArgumentException(
-                                "trainer '" + name + "' (expected logistic, liblinear or naive-bayes)");
-                };
+        TrainerSpec spec = switch (name) {
+            case "logistic" ->
+                new Logistic(
+                        settings.parsed("epochs", 5, Integer::valueOf, "a whole number"),
+                        settings.number("rate", 1.0),
+                        settings.number("epsilon", 0.1));
+            case "liblinear" ->
+                new LibLinear(
+                        settings.one("loss", Map.of("logistic", LibLinear.Loss.LOGISTIC, "svm", LibLinear.Loss.SVM)),
+                        settings.number("cost", 1.0),
+                        settings.number("eps", 0.01),
+                        settings.one("balanced", Map.of("no", false, "yes", true)));
+            case "naive-bayes" -> new NaiveBayes(settings.number("alpha", 1.0));
+            default ->
+                throw new IllegalArgumentException(
+                        "trainer '" + name + "' (expected logistic, liblinear or naive-bayes)");
+        };
         settings.requireAllUsed();
         return spec;
     }

@@ -60,12 +60,11 @@ public final class MarkupTraining {
                 int end = body[random.nextInt(kind == 0 ? 2 : body.length)];
                 int last = body[body.length - 1];
                 int margin = random.nextInt(6);
-                IntPredicate keep =
-                        switch (kind) {
-                            case 0 -> i -> i <= end || (i > last && !story[i]);
-                            case 1 -> i -> true;
-                            default -> i -> (i >= body[0] - margin && i <= end) || (i > last && i <= last + margin);
-                        };
+                IntPredicate keep = switch (kind) {
+                    case 0 -> i -> i <= end || (i > last && !story[i]);
+                    case 1 -> i -> true;
+                    default -> i -> (i >= body[0] - margin && i <= end) || (i > last && i <= last + margin);
+                };
                 add(page, rows.variant(keep, kind == 0), story, i -> ignored[i] ? 0 : variantWeight, keep);
             } else if (kind > 3) {
                 List<String> paragraphs =

@@ -77,8 +77,9 @@ final class PageWording {
     }
 
     private boolean hasBothLabels(int half) {
-        return LABELS.stream().allMatch(label -> rows.stream()
-                .anyMatch(row -> row.half == half && row.example.label().equals(label)));
+        return LABELS.stream()
+                .allMatch(label -> rows.stream()
+                        .anyMatch(row -> row.half == half && row.example.label().equals(label)));
     }
 
     private TextScores fit(TextScoreFitter fitter, IntPredicate selected) {

@@ -133,11 +133,13 @@ public final class CleaningReport {
         boolean empty = article.outcome() == Outcome.EMPTIED || article.outcome() == Outcome.ERROR_PAGE;
         if (own.spans() > 0) {
             Ranking ranking = empty ? emptied : shortened;
-            ranking.add((double) own.lostChars, () -> Excerpt.of(article)
-                    .and("id", Html.cut(reported.id(), CHARS))
-                    .and("site", Html.cut(name, CHARS))
-                    .and("lost", NumberFormats.count(own.lostChars, "character"))
-                    .and("fraction", own.fraction()));
+            ranking.add(
+                    (double) own.lostChars,
+                    () -> Excerpt.of(article)
+                            .and("id", Html.cut(reported.id(), CHARS))
+                            .and("site", Html.cut(name, CHARS))
+                            .and("lost", NumberFormats.count(own.lostChars, "character"))
+                            .and("fraction", own.fraction()));
         }
     }
 
@@ -172,8 +174,9 @@ public final class CleaningReport {
     }
 
     private Optional<View> interactiveView(Model model, RerunCommand command) {
-        return model.topicModel().filter(any -> model.judgesSubject()).map(filter -> view().and(
-                        "topic", topic.view(filter, command)));
+        return model.topicModel()
+                .filter(any -> model.judgesSubject())
+                .map(filter -> view().and("topic", topic.view(filter, command)));
     }
 
     private View view() {

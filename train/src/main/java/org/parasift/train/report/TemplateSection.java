@@ -47,12 +47,11 @@ final class TemplateSection {
     private static View row(Template template, long lines) {
         String articles =
                 NumberFormats.count(template.articles()) + " of " + NumberFormats.count(template.siteArticles());
-        String variation =
-                switch (template.match()) {
-                    case WORDS -> "";
-                    case NAMES -> "with any names";
-                    case PREFIX -> "with any ending";
-                };
+        String variation = switch (template.match()) {
+            case WORDS -> "";
+            case NAMES -> "with any names";
+            case PREFIX -> "with any ending";
+        };
         return View.of("site", template.site().isEmpty() ? "(every site)" : Html.cut(template.site(), CHARS))
                 .and("line", Html.cut(template.line(), CHARS))
                 .and("variation", variation)

@@ -143,8 +143,9 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         List<Article> articles = rows.stream().map(Example::article).toList();
         Split split = Split.byText(new Corpus(name, name, true, articles, rows, new TreeMap<>(), 0), FOLDS, seed);
         for (String label : List.of(ON_TOPIC, OFF_TOPIC)) {
-            int folds = count(split.parts(), fold -> fold.stream()
-                    .anyMatch(row -> row.label().equals(label)));
+            int folds = count(
+                    split.parts(),
+                    fold -> fold.stream().anyMatch(row -> row.label().equals(label)));
             if (folds < FOLDS) {
                 throw new TooFewRowsException("too few distinct " + label + " articles: " + folds
                         + " (expected at least " + FOLDS + ", and better " + ENOUGH_ARTICLES + ")");

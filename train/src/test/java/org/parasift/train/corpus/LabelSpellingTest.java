@@ -94,7 +94,8 @@ class LabelSpellingTest {
         }
         Corpus corpus = corpus(folder, csv.toString());
         assertThat(corpus.labels()).containsExactlyInAnyOrder(frequent, rare);
-        assertThat(corpus.notices().lines()).hasSize(reported ? 1 : 0).allSatisfy(line -> assertThat(line)
-                .contains(":22", "'" + rare + "' resembles '" + frequent + "'"));
+        assertThat(corpus.notices().lines())
+                .hasSize(reported ? 1 : 0)
+                .allSatisfy(line -> assertThat(line).contains(":22", "'" + rare + "' resembles '" + frequent + "'"));
     }
 }

@@ -84,9 +84,11 @@ class LinearTrainerTest {
         Model<Label> theirs = tribuos.train(data);
         for (int r = 0; r < rows.size(); r++) {
             double[] probabilities = ours.probabilities(rows, r);
-            theirs.predict(data.getExample(r)).getOutputScores().forEach((name, label) -> assertThat(
-                            probabilities[rows.labels().indexOf(name)])
-                    .isEqualTo(label.getScore(), within(rows.labels().size() == 2 ? 1e-9 : 1e-5)));
+            theirs.predict(data.getExample(r))
+                    .getOutputScores()
+                    .forEach((name, label) -> assertThat(
+                                    probabilities[rows.labels().indexOf(name)])
+                            .isEqualTo(label.getScore(), within(rows.labels().size() == 2 ? 1e-9 : 1e-5)));
         }
     }
 

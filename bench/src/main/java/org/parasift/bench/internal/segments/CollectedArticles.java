@@ -32,8 +32,10 @@ final class CollectedArticles {
         hashes.put("segments/" + labels.getFileName(), Hashes.sha256(Files.readAllBytes(labels)));
         Map<String, List<CSVRecord>> spans = new LinkedHashMap<>();
         try (Reader in = Files.newBufferedReader(labels)) {
-            WITH_HEADER.parse(in).forEach(row -> spans.computeIfAbsent(row.get("article"), id -> new ArrayList<>())
-                    .add(row));
+            WITH_HEADER
+                    .parse(in)
+                    .forEach(row -> spans.computeIfAbsent(row.get("article"), id -> new ArrayList<>())
+                            .add(row));
         }
         Map<String, JsonNode> records = new HashMap<>();
         for (String file : spans.values().stream()

@@ -130,8 +130,9 @@ public final class SegmentBenchmark {
     }
 
     private Table collected(SortedMap<String, List<Scrape>> bySite) {
-        String largest = Collections.max(bySite.keySet(), Comparator.comparingInt(site -> articlesOf(bySite, site)
-                .size()));
+        String largest = Collections.max(
+                bySite.keySet(),
+                Comparator.comparingInt(site -> articlesOf(bySite, site).size()));
         List<Scrape> others = bySite.keySet().stream()
                 .filter(site -> !site.equals(largest))
                 .flatMap(site -> articlesOf(bySite, site).stream())

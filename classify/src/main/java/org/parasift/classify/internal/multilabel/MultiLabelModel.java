@@ -163,8 +163,9 @@ public final class MultiLabelModel {
         file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
         file.section(
                 "GOLD",
-                to -> to.writeAll(selfCheckTexts, text -> SelfCheck.of(text, probabilities(text))
-                        .write(to)));
+                to -> to.writeAll(
+                        selfCheckTexts,
+                        text -> SelfCheck.of(text, probabilities(text)).write(to)));
     }
 
     /** Reads a model, and throws {@link ModelFormatException} if the bytes are not one that this version can use. */

@@ -52,8 +52,9 @@ class LineCounterTest {
         for (int story = 1; story <= 50; story++) {
             articles.addAll(Collections.nCopies(2, article("a", unique(story), "footer")));
         }
-        assertThat(count(articles)).singleElement().satisfies(footer -> assertThat(footer.examples())
-                .contains(original.fingerprint()));
+        assertThat(count(articles))
+                .singleElement()
+                .satisfies(footer -> assertThat(footer.examples()).contains(original.fingerprint()));
     }
 
     @Test
@@ -61,8 +62,10 @@ class LineCounterTest {
         ArticleLines first = article("a", "Talks begin", unique(1));
         ArticleLines second = article("a", "Talks stall", unique(1), unique(2));
         ArticleLines third = article("a", "Talks fail", unique(1), unique(2), unique(3), unique(4), unique(5));
-        assertThat(count(List.of(first, second, third))).singleElement().satisfies(line -> assertThat(line.examples())
-                .containsExactly(third.fingerprint(), first.fingerprint()));
+        assertThat(count(List.of(first, second, third)))
+                .singleElement()
+                .satisfies(
+                        line -> assertThat(line.examples()).containsExactly(third.fingerprint(), first.fingerprint()));
     }
 
     @Test

@@ -82,8 +82,8 @@ record RecordCleaner(
 
     private static CleanedRecord compared(Document.Text text, DuplicateMarks marks) {
         Optional<MinHash> signature = MinHash.of(text.article().text());
-        return CleanedRecord.withoutResult(
-                () -> new Entry(JsonRecords.compared(text, marks.add(text.id(), signature)), ""));
+        return CleanedRecord.withoutResult(() ->
+                new Entry(JsonRecords.compared(text, marks.add(text.id(), signature)), ""));
     }
 
     /** Formats an article on this thread, unless its output depends on the records before it. */

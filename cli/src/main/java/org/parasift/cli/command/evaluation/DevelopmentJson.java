@@ -44,10 +44,11 @@ final class DevelopmentJson {
         ArrayNode metrics = json.putArray("metrics");
         set.metrics().forEach(metric -> add(metrics.addObject(), metric, set.conclusion(metric)));
         ArrayNode damaged = json.putArray("damagedOnlyByB");
-        set.damagedOnlyByB().forEach(text -> damaged.addObject()
-                .put("id", text.id())
-                .put("a", text.a())
-                .put("b", text.b()));
+        set.damagedOnlyByB()
+                .forEach(text -> damaged.addObject()
+                        .put("id", text.id())
+                        .put("a", text.a())
+                        .put("b", text.b()));
         set.changedDecisions().ifPresent(changed -> add(json.putObject("changedDecisions"), changed));
     }
 

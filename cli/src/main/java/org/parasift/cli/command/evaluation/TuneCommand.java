@@ -218,14 +218,16 @@ public final class TuneCommand extends BaseCommand {
         ObjectNode figures = tuning.toJson();
         TrainedOn.files(old, corpus).forEach(figures.putArray("trainedOn")::add);
         evaluation.leaked().forEach(figures.putArray("leaked")::add);
-        evaluation.decided().ifPresent(before -> figures.putObject("before")
-                .put("review", before.policy().review())
-                .put("drop", before.policy().drop())
-                .put("kept", before.counts().kept())
-                .put("recall", before.counts().recall())
-                .put("precision", before.counts().precision()));
-        best.ifPresent(
-                other -> figures.set("bestSupported", other.toJson().put("option", TuningText.option(other.goal()))));
+        evaluation
+                .decided()
+                .ifPresent(before -> figures.putObject("before")
+                        .put("review", before.policy().review())
+                        .put("drop", before.policy().drop())
+                        .put("kept", before.counts().kept())
+                        .put("recall", before.counts().recall())
+                        .put("precision", before.counts().precision()));
+        best.ifPresent(other ->
+                figures.set("bestSupported", other.toJson().put("option", TuningText.option(other.goal()))));
         return figures;
     }
 

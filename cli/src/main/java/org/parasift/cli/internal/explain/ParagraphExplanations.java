@@ -149,12 +149,11 @@ public final class ParagraphExplanations {
 
     private static String describe(Template template) {
         String action = template.action() == Template.Action.DROP ? "dropped" : "kept";
-        String lines =
-                switch (template.match()) {
-                    case WORDS -> "the same words as";
-                    case NAMES -> "the same words, apart from names, as";
-                    case PREFIX -> "the same prefix as";
-                };
+        String lines = switch (template.match()) {
+            case WORDS -> "the same words as";
+            case NAMES -> "the same words, apart from names, as";
+            case PREFIX -> "the same prefix as";
+        };
         return action + " by a template for " + (template.site().isEmpty() ? "every site" : template.site())
                 + (template.articles() > 0 ? ": " + template.reason() : "")
                 + "\nit matches lines with " + lines + " “" + oneLine(template.line()) + "”\n\n";

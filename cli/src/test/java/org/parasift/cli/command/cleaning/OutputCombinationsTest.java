@@ -174,9 +174,11 @@ public class OutputCombinationsTest {
         }
         Map<String, List<String>> lines = linesByKey(plan.rejects(), plan);
         assertThat(lines.keySet()).as("rejects").hasSameElementsAs(keys(corpus, Item::offTopic));
-        corpus.items().stream().filter(Item::offTopic).forEach(item -> assertThat(lines.get(item.key()))
-                .as("reject " + item.key())
-                .containsExactlyInAnyOrderElementsOf(item.text().lines().toList()));
+        corpus.items().stream()
+                .filter(Item::offTopic)
+                .forEach(item -> assertThat(lines.get(item.key()))
+                        .as("reject " + item.key())
+                        .containsExactlyInAnyOrderElementsOf(item.text().lines().toList()));
     }
 
     private void checkRestore(RandomCorpus corpus, Plan plan) throws IOException {

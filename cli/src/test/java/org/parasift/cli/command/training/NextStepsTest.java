@@ -35,8 +35,9 @@ class NextStepsTest {
         Run run = train(Run.PROJECT.resolve("seeds")).succeeded();
         assertThat(run.err()).contains("fine-tuning").doesNotContain(" 0 %", "by site");
         List<String> blocks = List.of(run.out().split("\n\n"));
-        assertThat(blocks.subList(1, blocks.size() - 1)).hasSize(6).allSatisfy(table -> assertThat(table)
-                .matches("(?s)(How|Which|What) .*"));
+        assertThat(blocks.subList(1, blocks.size() - 1))
+                .hasSize(6)
+                .allSatisfy(table -> assertThat(table).matches("(?s)(How|Which|What) .*"));
         assertThat(run.out()).containsPattern("\ngain {6}.*\n(.*\n)*next {6}.*parasift label\nuse it {4}.*\n$");
     }
 

@@ -148,12 +148,11 @@ class InPlaceCombinationsTest {
         Path news = RandomFolder.write(root, random).path();
         Files.delete(news.resolve(RandomFolder.BLANK));
         Files.deleteIfExists(news.resolve("b-page.html"));
-        Path input =
-                switch (seed % 3) {
-                    case 0 -> news;
-                    case 1 -> news.resolve(RandomFolder.LAST);
-                    default -> Files.writeString(news.resolve("records.jsonl"), Samples.jsonl());
-                };
+        Path input = switch (seed % 3) {
+            case 0 -> news;
+            case 1 -> news.resolve(RandomFolder.LAST);
+            default -> Files.writeString(news.resolve("records.jsonl"), Samples.jsonl());
+        };
         String output = (input.equals(news) ? "--out-dir=" : "--output=") + input;
         List<String> command = new ArrayList<>(List.of("clean", input.toString(), output));
         Stream.of("--skip-off-topic", "--threads=3", "--rejects=" + root.resolve("rejects.jsonl"))

@@ -49,35 +49,34 @@ final class RtfFonts {
 
     /** Sets the code page that a value of {@code \fcharset} stands for (RTF 1.9.1, "Font Table"). */
     void setCharacterSet(int font, int characterSet) {
-        int codePage =
-                switch (characterSet) {
-                    case 0 -> documentCodePage == UTF_8 ? UTF_8 : WESTERN;
-                    case 77 -> 10000;
-                    case 78, 128 -> 932;
-                    case 79, 129 -> 949;
-                    case 80, 134 -> 936;
-                    case 81, 136 -> 950;
-                    case 83 -> 10005;
-                    case 84 -> 10004;
-                    case 85 -> 10006;
-                    case 86 -> 10081;
-                    case 87 -> 10021;
-                    case 88 -> 10029;
-                    case 89 -> 10007;
-                    case 130 -> 1361;
-                    case 161 -> 1253;
-                    case 162 -> 1254;
-                    case 163 -> 1258;
-                    case 177, 181 -> 1255;
-                    case 178, 179, 180 -> 1256;
-                    case 186 -> 1257;
-                    case 204 -> 1251;
-                    case 222 -> 874;
-                    case 238 -> 1250;
-                    case 254 -> 437;
-                    case 255 -> 850;
-                    default -> 0;
-                };
+        int codePage = switch (characterSet) {
+            case 0 -> documentCodePage == UTF_8 ? UTF_8 : WESTERN;
+            case 77 -> 10000;
+            case 78, 128 -> 932;
+            case 79, 129 -> 949;
+            case 80, 134 -> 936;
+            case 81, 136 -> 950;
+            case 83 -> 10005;
+            case 84 -> 10004;
+            case 85 -> 10006;
+            case 86 -> 10081;
+            case 87 -> 10021;
+            case 88 -> 10029;
+            case 89 -> 10007;
+            case 130 -> 1361;
+            case 161 -> 1253;
+            case 162 -> 1254;
+            case 163 -> 1258;
+            case 177, 181 -> 1255;
+            case 178, 179, 180 -> 1256;
+            case 186 -> 1257;
+            case 204 -> 1251;
+            case 222 -> 874;
+            case 238 -> 1250;
+            case 254 -> 437;
+            case 255 -> 850;
+            default -> 0;
+        };
         setCodePage(font, codePage);
     }
 
@@ -104,28 +103,27 @@ final class RtfFonts {
     }
 
     private static Optional<Charset> charset(int codePage) {
-        String name =
-                switch (codePage) {
-                    case 708 -> "ISO-8859-6";
-                    case 1361 -> "x-Johab";
-                    case 10000 -> "x-MacRoman";
-                    case 10001 -> "windows-932";
-                    case 10002 -> "windows-950";
-                    case 10003 -> "windows-949";
-                    case 10004 -> "x-MacArabic";
-                    case 10005 -> "x-MacHebrew";
-                    case 10006 -> "x-MacGreek";
-                    case 10007 -> "x-MacCyrillic";
-                    case 10008 -> "windows-936";
-                    case 10021 -> "x-MacThai";
-                    case 10029 -> "x-MacCentralEurope";
-                    case 10081 -> "x-MacTurkish";
-                    case 20866 -> "KOI8-R";
-                    case 21866 -> "KOI8-U";
-                    case 54936 -> "GB18030";
-                    case UTF_8 -> "UTF-8";
-                    default -> codePage / 100 == 285 || codePage / 100 == 286 ? "ISO-8859-" + (codePage - 28590) : "";
-                };
+        String name = switch (codePage) {
+            case 708 -> "ISO-8859-6";
+            case 1361 -> "x-Johab";
+            case 10000 -> "x-MacRoman";
+            case 10001 -> "windows-932";
+            case 10002 -> "windows-950";
+            case 10003 -> "windows-949";
+            case 10004 -> "x-MacArabic";
+            case 10005 -> "x-MacHebrew";
+            case 10006 -> "x-MacGreek";
+            case 10007 -> "x-MacCyrillic";
+            case 10008 -> "windows-936";
+            case 10021 -> "x-MacThai";
+            case 10029 -> "x-MacCentralEurope";
+            case 10081 -> "x-MacTurkish";
+            case 20866 -> "KOI8-R";
+            case 21866 -> "KOI8-U";
+            case 54936 -> "GB18030";
+            case UTF_8 -> "UTF-8";
+            default -> codePage / 100 == 285 || codePage / 100 == 286 ? "ISO-8859-" + (codePage - 28590) : "";
+        };
         // Java's cp932, cp949 and cp950 are IBM's variants, so the Windows names come first.
         return Stream.of(name, "windows-" + codePage, "cp" + codePage)
                 .filter(candidate -> !candidate.isEmpty() && Charset.isSupported(candidate))

@@ -102,12 +102,11 @@ record RunProperties(Map<Property, String> values) {
 
     /** Returns the format of the run. A drop cap is moved down only to fit its frame. */
     RunFormat format(boolean dropCap) {
-        Position position =
-                switch (get(Property.SCRIPT)) {
-                    case "superscript" -> Position.SUPERSCRIPT;
-                    case "subscript" -> Position.SUBSCRIPT;
-                    default -> dropCap ? Position.BASELINE : Position.ofOffset(offset());
-                };
+        Position position = switch (get(Property.SCRIPT)) {
+            case "superscript" -> Position.SUPERSCRIPT;
+            case "subscript" -> Position.SUBSCRIPT;
+            default -> dropCap ? Position.BASELINE : Position.ofOffset(offset());
+        };
         return new RunFormat(position, isOn(Property.STRUCK) || isOn(Property.DOUBLY_STRUCK));
     }
 

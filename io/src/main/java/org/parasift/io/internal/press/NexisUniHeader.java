@@ -72,8 +72,10 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
             return Optional.empty();
         }
         int headline = headline(lines, first, source);
-        int headlineEnd = ExportLines.find(lines.subList(0, source), headline + 1, line -> !line.formatting()
-                .continued());
+        int headlineEnd = ExportLines.find(
+                lines.subList(0, source),
+                headline + 1,
+                line -> !line.formatting().continued());
         Citation citation = new Citation(
                 String.join(" ", ExportLine.texts(lines.subList(headline, headlineEnd))),
                 lines.get(source).text(),

@@ -257,8 +257,9 @@ final class FormatDetector {
                     && (lines.get(1).contains(separator) || lines.get(1).startsWith("\""))) {
                 List<String> columns = List.of(lines.get(0).split(Pattern.quote(separator), -1));
                 int values = lines.get(1).split(Pattern.quote(separator), -1).length;
-                boolean names = columns.stream().allMatch(column -> COLUMN.matcher(column.strip())
-                                .matches())
+                boolean names = columns.stream()
+                                .allMatch(
+                                        column -> COLUMN.matcher(column.strip()).matches())
                         || (!isProse(columns)
                                 && columns.stream().map(FormatDetector::plain).anyMatch(TEXT_COLUMNS::contains)
                                 && columns.stream().allMatch(column -> column.length() <= MAX_NAME_LENGTH));

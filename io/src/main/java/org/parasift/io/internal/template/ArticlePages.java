@@ -10,8 +10,9 @@ public final class ArticlePages {
 
     /** Returns the page of a record, unless the article has other paragraphs than the page, as with {@code --whole}. */
     public static Optional<WebPage> of(Document.Text text) {
-        return text.origin().markup().filter(page -> page.article()
-                .paragraphs()
-                .equals(text.article().paragraphs()));
+        return text.origin()
+                .markup()
+                .filter(page ->
+                        page.article().paragraphs().equals(text.article().paragraphs()));
     }
 }

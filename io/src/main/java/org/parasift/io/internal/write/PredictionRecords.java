@@ -194,12 +194,11 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     private static String colour(Decision decision) {
-        String colour =
-                switch (decision) {
-                    case KEEP -> "32";
-                    case REVIEW -> "33";
-                    case DROP -> "31";
-                };
+        String colour = switch (decision) {
+            case KEEP -> "32";
+            case REVIEW -> "33";
+            case DROP -> "31";
+        };
         return "\u001B[" + colour + "m" + decision + "\u001B[0m";
     }
 

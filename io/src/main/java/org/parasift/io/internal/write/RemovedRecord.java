@@ -160,8 +160,9 @@ public final class RemovedRecord {
 
     /** Adds the text's position in its line, and whatever else is needed to rebuild the line. */
     private static void putPlace(JsonWriter line, JsonObject original, String text) {
-        EarlierResult.in(original).ifPresent(earlier -> line.put("earlierAt", earlier.start())
-                .put("earlier", original.line().substring(earlier.start(), earlier.end())));
+        EarlierResult.in(original)
+                .ifPresent(earlier -> line.put("earlierAt", earlier.start())
+                        .put("earlier", original.line().substring(earlier.start(), earlier.end())));
         JsonObject json = EarlierResult.removeFrom(original);
         String whole = json.line();
         List<Integer> at = List.of(json.start(), json.end(), whole.lastIndexOf('}'), whole.length());

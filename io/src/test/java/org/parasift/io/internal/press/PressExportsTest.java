@@ -161,8 +161,9 @@ class PressExportsTest {
         for (String lineEnd : List.of("\n", "\r\n")) {
             String text = ("Cover␊␊" + article + article).replace("_", RULE).replaceAll("[␊\n]", lineEnd);
             List<PressArticle> articles = PressExports.inText(text, warnings::add);
-            assertThat(articles).hasSize(2).allSatisfy(read -> assertThat(shown(read))
-                    .startsWith(TALKS));
+            assertThat(articles)
+                    .hasSize(2)
+                    .allSatisfy(read -> assertThat(shown(read)).startsWith(TALKS));
             assertThat(articles.get(0).text() + articles.get(1).text()).isEqualTo(text);
         }
     }

@@ -77,8 +77,8 @@ final class CodeVersion {
             if (url.openConnection() instanceof JarURLConnection jar) {
                 return Path.of(jar.getJarFileURL().toURI());
             }
-            return Path.of(
-                    url.toURI().resolve("./" + "../".repeat(Path.of(resource).getNameCount() - 1)));
+            return Path.of(url.toURI()
+                    .resolve("./" + "../".repeat(Path.of(resource).getNameCount() - 1)));
         } catch (URISyntaxException e) {
             throw new IOException("cannot use the cache, because " + url + " is not a file", e);
         }

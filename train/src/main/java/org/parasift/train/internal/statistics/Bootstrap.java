@@ -50,10 +50,12 @@ public final class Bootstrap {
                     .forEach(round -> byRound[first + round] = figures.apply(weights[round]));
         }
         drawn = new double[byRound[0].length][];
-        Arrays.setAll(drawn, figure -> Arrays.stream(byRound)
-                .mapToDouble(of -> of[figure])
-                .sorted()
-                .toArray());
+        Arrays.setAll(
+                drawn,
+                figure -> Arrays.stream(byRound)
+                        .mapToDouble(of -> of[figure])
+                        .sorted()
+                        .toArray());
     }
 
     private static void draw(

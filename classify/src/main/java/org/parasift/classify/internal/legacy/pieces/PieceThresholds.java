@@ -10,12 +10,11 @@ public final class PieceThresholds {
 
     /** Returns what to add to the log-odds of a piece, so that the threshold for lines drops it from its own. */
     public static double offset(Thresholds thresholds, Segment.Kind kind) {
-        double own =
-                switch (kind) {
-                    case ATTACHED -> thresholds.attached();
-                    case SENTENCE -> thresholds.otherLanguage();
-                    default -> thresholds.flattened();
-                };
+        double own = switch (kind) {
+            case ATTACHED -> thresholds.attached();
+            case SENTENCE -> thresholds.otherLanguage();
+            default -> thresholds.flattened();
+        };
         return PieceColumns.logOdds(thresholds.line()) - PieceColumns.logOdds(own);
     }
 

@@ -136,14 +136,13 @@ public final class SyntheticDamage extends DraftEditor {
     /** Makes a record of one line. A headline or post is its own story there, but a prompt is still boilerplate. */
     private List<Example> singleLine(String id, List<String> foreignTitles) {
         String title = boilerplate.headline();
-        SyntheticParagraph line =
-                switch (random.nextInt(10)) {
-                    case 0, 1, 2 -> spam(draft.pool.siteLine());
-                    case 3 -> own(draft.draw("post-prefixes") + " " + title);
-                    case 4 -> own(draft.otherSentence(14).replaceAll("\\.$", ""));
-                    case 5, 6 -> own(foreignTitles.isEmpty() ? title : draft.pick(foreignTitles));
-                    default -> own(title);
-                };
+        SyntheticParagraph line = switch (random.nextInt(10)) {
+            case 0, 1, 2 -> spam(draft.pool.siteLine());
+            case 3 -> own(draft.draw("post-prefixes") + " " + title);
+            case 4 -> own(draft.otherSentence(14).replaceAll("\\.$", ""));
+            case 5, 6 -> own(foreignTitles.isEmpty() ? title : draft.pick(foreignTitles));
+            default -> own(title);
+        };
         return SyntheticParagraph.rows(id, List.of(line.spam() ? added(line.text()) : focus(line)), "");
     }
 

@@ -77,8 +77,9 @@ record Workload(String title, String file, Reader reader) {
     }
 
     private static Input page(LabelledPage page) {
-        return new Input(size(page.page().article().text()), cleaner -> cleaner.clean(page.page())
-                .text());
+        return new Input(
+                size(page.page().article().text()),
+                cleaner -> cleaner.clean(page.page()).text());
     }
 
     private static int size(String text) {

@@ -55,14 +55,13 @@ final class ShortLines {
     static void list(Draft draft) {
         Draws draws = draft.draws;
         draft.shorten(draws.between(2, 10));
-        List<String> list =
-                switch (draws.between(1, 8)) {
-                    case 1, 2 -> SyntheticLists.from(story(draft.host), draws.random());
-                    case 3, 4 -> introduced(draft);
-                    case 5 -> table(draft);
-                    case 6, 7 -> verses(draft);
-                    default -> facts(story(draft.host), draws);
-                };
+        List<String> list = switch (draws.between(1, 8)) {
+            case 1, 2 -> SyntheticLists.from(story(draft.host), draws.random());
+            case 3, 4 -> introduced(draft);
+            case 5 -> table(draft);
+            case 6, 7 -> verses(draft);
+            default -> facts(story(draft.host), draws);
+        };
         int at = draws.oneIn(2) ? draft.lines.size() : draft.anyPosition();
         draft.lines.addAll(at, list.stream().map(SyntheticParagraph::own).toList());
         draft.sometimesSurround();

@@ -44,9 +44,10 @@ class SelectedArticlesTest {
         label("html-more.csv", "b,0,spam,byline,yes");
 
         assertThat(read())
-                .extracting(LanguageText::site, LanguageText::language, text -> text.rows()
-                        .get(0)
-                        .text())
+                .extracting(
+                        LanguageText::site,
+                        LanguageText::language,
+                        text -> text.rows().get(0).text())
                 .containsExactly(
                         tuple("a.example", "en", "Subscribe"), tuple("b.example", LanguageText.UNNAMED, "By Ann Lee"));
         assertThat(hashes).containsKeys("selected/english/dev-trafilatura.csv", "selected/english/html-more.csv");

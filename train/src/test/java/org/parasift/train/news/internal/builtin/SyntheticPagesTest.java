@@ -43,12 +43,14 @@ class SyntheticPagesTest {
         List<String> whole = new ArrayList<>(MENU);
         whole.addAll(List.of("Troops leave", "Troops left Iraq.", "Read more"));
         whole.addAll(FOOTER);
-        assertThat(rows.stream().map(Example::article).distinct().map(page -> page.paragraphs().stream()
-                        .map(page::text)
-                        .toList()))
+        assertThat(rows.stream()
+                        .map(Example::article)
+                        .distinct()
+                        .map(page -> page.paragraphs().stream().map(page::text).toList()))
                 .contains(whole);
-        assertThat(rows).allSatisfy(row -> assertThat(row.label())
-                .isEqualTo(row.text().startsWith("Troops") ? NewsExamples.ON_TOPIC : NewsExamples.SPAM));
+        assertThat(rows)
+                .allSatisfy(row -> assertThat(row.label())
+                        .isEqualTo(row.text().startsWith("Troops") ? NewsExamples.ON_TOPIC : NewsExamples.SPAM));
     }
 
     @Test
