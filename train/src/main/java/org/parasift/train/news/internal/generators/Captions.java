@@ -21,8 +21,8 @@ final class Captions {
             (?<description> \\p{Lu} .{24,400}? )
             (?: (?<= [\\p{Ll}\\d]{3} \\. ) \\x20? | \\x20 (?= [(\\[|] | Photo (?: graph )? : | Credit: ) )
             (?<credit>
-              (?= .* (?: Getty | AP\\x20Photo | REUTERS | (?: / | via\\x20 ) (?: AP | AFP | EPA | Reuters ) \\b
-                       | \\b (?i: photo | photograph | image | picture | credit ) (?: : | \\x20by\\x20 ) ) )
+              (?= .* (?: Getty | AP\\x20Photo | REUTERS | (?: / | via\\x20 ) (?: AP | AFP | EPA | Reuters ) (?U:\\b)
+                       | (?U:\\b) (?i: photo | photograph | image | picture | credit ) (?: : | \\x20by\\x20 ) ) )
               (?! [\\d\\p{Ll}] | .* [\\p{Ll}\\d.)]{2} [.)] \\x20 ) .{8,80} )
             """, Pattern.COMMENTS);
 
@@ -53,8 +53,10 @@ final class Captions {
 
     static List<GeneratedText> generate(Pools pools, int count, Draws draws) {
         Captions captions = new Captions(pools, draws);
+        boolean lacksMaterial = captions.credits.isEmpty()
+                || pools.hosts.in(LanguageDetector.ENGLISH).isEmpty();
         return Stream.generate(() -> captions.next(pools))
-                .limit(captions.credits.isEmpty() ? 0 : count)
+                .limit(lacksMaterial ? 0 : count)
                 .toList();
     }
 

@@ -39,6 +39,7 @@ final class Genres {
         int headingInterval = draws.pick(List.of(1, 1, 2, 100));
         List<Story> entries = new ArrayList<>(draft.pools.related.of(draft.host, draws.pick(List.of(12, 40, 200))));
         draft.shorten(draws.between(1, 6));
+        // The time beside the headline is that of publication.
         draft.lines.add(timeIsFirst ? 0 : 1, SyntheticParagraph.spam(Phrases.fill(time, draws.random())));
         for (int left = Math.min(entries.size(), draws.between(3, 12)); left > 0; left--) {
             Story entry = entries.remove(draws.between(0, entries.size() - 1));

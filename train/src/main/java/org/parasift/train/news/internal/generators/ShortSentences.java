@@ -15,7 +15,7 @@ final class ShortSentences {
 
     /** A sentence with one of these words could be a part of the prompt. */
     private static final Pattern PERSONAL =
-            Pattern.compile("(?i)\\b(I|me|my|we|us|our|you|your|here|please|this|it|that)\\b");
+            Pattern.compile("(?iU)\\b(I|me|my|we|us|our|you|your|here|please|this|it|that)\\b");
 
     private static final int MAX_PROMPT = 90;
     private static final int MIN_NOTICE_WORDS = 8;
