@@ -52,7 +52,7 @@ public final class Behaviours {
                 check.keeps("lone headlines stay", 1, Samples.shortItems("headlines")),
                 check.keeps("wire flashes stay", 1, Samples.shortItems("flashes")),
                 check.keeps("headlines about websites and errors stay", 1, Samples.shortItems("websites and errors")),
-                check.keeps("story of the README's example stays", 1, readme),
+                check.keeps("story of the manual's example stays", 1, readme),
                 check.invariant("name, place or weekday changes no story line", Goal.KEEP_STORY, 0.97, words),
                 check.invariant("one more sentence changes no story line", Goal.KEEP_STORY, 0.97, longer),
                 check.removes("prompt in a long English story goes", 0.95, englishLong),
@@ -60,7 +60,7 @@ public final class Behaviours {
                 check.removes("prompt in a long non-English story goes", 0.85, otherLong),
                 check.removes("prompt in a three-line non-English story goes", 0.85, otherShort),
                 check.removes("image line that repeats a caption goes", 0.95, images),
-                check.removes("boilerplate of the README's example goes", 1, readme),
+                check.removes("boilerplate of the manual's example goes", 1, readme),
                 check.reportsErrorPages("error pages are reported", 0.85, Samples.wholeTexts("error-pages")),
                 check.invariant("name, place or weekday changes no prompt", Goal.REMOVE_BOILERPLATE, 0.97, words),
                 check.invariant("one more sentence changes no prompt", Goal.REMOVE_BOILERPLATE, 0.97, longer));
@@ -102,7 +102,7 @@ public final class Behaviours {
                 anyTopic.reportsErrorPages("lone HTTP errors are reported", 0.87, examples("common", "error pages")));
     }
 
-    /** Each rate is what the built-in model earns, less one text. */
+    /** Each rate is the best that a built-in model has earned, less one text. */
     private static List<Result> onFragments(ArticleCleaner cleaner) {
         Checks check = new Checks(cleaner.anyTopic());
         return List.of(
@@ -112,23 +112,23 @@ public final class Behaviours {
                 check.cleans(
                         "first copy of a doubled caption stays",
                         Goal.KEEP_STORY,
-                        0.9,
+                        0.96,
                         FragmentSamples.doubledCaptions()),
                 check.cleans("galleries before the story stay", Goal.KEEP_STORY, 0.96, FragmentSamples.galleries()),
-                check.cleans("times above entries stay", Goal.KEEP_STORY, 0.16, FragmentSamples.entryTimes()),
+                check.cleans("times above entries stay", Goal.KEEP_STORY, 0.93, FragmentSamples.entryTimes()),
                 check.cleans(
                         "short sentence before a prompt stays",
                         Goal.KEEP_STORY,
-                        0.56,
+                        0.83,
                         FragmentSamples.sentencesBeforePrompts()),
                 check.cleans(
                         "short sentence after a prompt stays",
                         Goal.KEEP_STORY,
-                        0.56,
+                        0.73,
                         FragmentSamples.sentencesAfterPrompts()),
-                check.cleans("section names of round-ups stay", Goal.KEEP_STORY, 0.9, FragmentSamples.sectionNames()),
+                check.cleans("section names of round-ups stay", Goal.KEEP_STORY, 0.96, FragmentSamples.sectionNames()),
                 check.cleans("lone credits go", Goal.REMOVE_BOILERPLATE, 0.96, FragmentSamples.credits()),
                 check.cleans("publication times go", Goal.REMOVE_BOILERPLATE, 0.93, FragmentSamples.publicationTimes()),
-                check.cleans("menus of section names go", Goal.REMOVE_BOILERPLATE, 0.46, FragmentSamples.menus()));
+                check.cleans("menus of section names go", Goal.REMOVE_BOILERPLATE, 0.5, FragmentSamples.menus()));
     }
 }
