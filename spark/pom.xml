@@ -203,7 +203,7 @@
       <!-- The oldest supported Spark, with the Scala and Jackson that it was built with. See .ci/release. -->
       <id>spark40</id>
       <properties>
-        <spark.version>4.2.1</spark.version>
+        <spark.version>4.0.1</spark.version>
         <scala.version>2.13.16</scala.version>
         <jackson.version>2.18.2</jackson.version>
       </properties>
