@@ -11,7 +11,7 @@
   <name>Parasift spark</name>
   <description>Classifies corpora on Apache Spark. Built with -Pspark only.</description>
   <properties>
-    <spark.version>4.2.1</spark.version>
+    <spark.version>4.3.0</spark.version>
     <scala.version>2.13.18</scala.version>
     <!-- Spark's own: its Scala module refuses others. -->
     <jackson.version>2.21.2</jackson.version>
