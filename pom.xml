@@ -41,16 +41,16 @@
     <commons-csv.version>1.14.1</commons-csv.version>
     <picocli.version>4.7.7</picocli.version>
     <jsoup.version>1.24.1</jsoup.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <brotli.version>0.1.2</brotli.version>
-    <xz.version>1.12</xz.version>
+    <xz.version>1.13</xz.version>
     <jmh.version>1.37</jmh.version>
     <lucene.version>9.12.3</lucene.version>
     <icu4j.version>78.3</icu4j.version>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
     <commonmark.version>0.33.0</commonmark.version>
 

@@ -14,7 +14,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <forkCount>2</forkCount>
-    <opennlp.version>2.5.12</opennlp.version>
+    <opennlp.version>2.5.13</opennlp.version>
     <notices.phase>prepare-package</notices.phase>
     <!-- Adds the licences of ICU4J and JMH. -->
     <notices.allowed>0BSD|Apache-2.0|BSD-2-Clause|BSD-3-Clause|MIT|Unicode-3.0|GPL-2.0-only WITH Classpath-exception-2.0</notices.allowed>

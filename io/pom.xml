@@ -65,7 +65,7 @@
     <dependency>
       <groupId>org.apache.james</groupId>
       <artifactId>apache-mime4j-core</artifactId>
-      <version>0.8.15</version>
+      <version>0.8.16</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml</groupId>
