@@ -12,6 +12,7 @@ import sys
 import time
 import zlib
 from collections.abc import Sequence
+from decimal import ROUND_HALF_UP, Decimal
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
@@ -251,7 +252,7 @@ def tables(
 def table(title: str, text: str, rows: list[Record], column: str, group: str | None) -> Record:
     def bar(row: Record) -> Record:
         cell = row[column] if isinstance(row[column], dict) else dict.fromkeys(("value", "low", "high"), row[column])
-        shown = f"{cell['value']:.1f}" if column == SPEED else f"{cell['value']:.3f}"
+        shown = fixed(cell["value"], 1 if column == SPEED else 3)
         ours = row["System"].startswith(OURS)
         return {"group": row.get(group or "", ""), "label": row["System"], **cell, "text": shown, "highlighted": ours}
 
@@ -265,7 +266,7 @@ def finding(labels: list[Record], grams: list[Record], text_speed: list[Record],
             return row[column]["value"] if isinstance(row[column], dict) else row[column]
 
         best = max(rows[1:], key=value)
-        return f"{value(rows[0]):.{digits}f} against {value(best):.{digits}f} ({best['System']})"
+        return f"{fixed(value(rows[0]), digits)} against {fixed(value(best), digits)} ({best['System']})"
 
     every, first = ([row for row in grams if row["Pages"].startswith(group)] for group in ("All", "Not"))
     pages = (
@@ -278,6 +279,11 @@ def finding(labels: list[Record], grams: list[Record], text_speed: list[Record],
         f" Its F1 on web pages is {pages}. In MB/s, its speed is"
         f" {versus(text_speed, SPEED, 1)} on text and {versus(page_speed, SPEED, 1)} on web pages."
     )
+
+
+def fixed(value: float, digits: int) -> str:
+    """Rounds a half up, as Java does when it renders the tables."""
+    return str(Decimal(str(value)).quantize(Decimal(10) ** -digits, ROUND_HALF_UP))
 
 
 if __name__ == "__main__":

@@ -73,3 +73,8 @@ def test_a_run_scores_every_system_and_the_held_out_output(tmp_path, fasttext):
 
 def test_fasttext_is_skipped_without_training_lines():
     assert list(for_articles(None, None)) == ["Parasift", "C4, line rules only", "C4", "FineWeb"]
+
+
+def test_chart_labels_are_rounded_like_the_table():
+    table = peers.table("Speed", "", [{"System": "Parasift", "MB/s": 4.35}], "MB/s", None)
+    assert table["chart"]["bars"][0]["text"] == "4.4"
