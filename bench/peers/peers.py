@@ -251,7 +251,8 @@ def tables(
 
 def table(title: str, text: str, rows: list[Record], column: str, group: str | None) -> Record:
     def bar(row: Record) -> Record:
-        cell = row[column] if isinstance(row[column], dict) else dict.fromkeys(("value", "low", "high"), row[column])
+        value = row[column]
+        cell: Record = value if isinstance(value, dict) else dict.fromkeys(("value", "low", "high"), value)
         shown = fixed(cell["value"], 1 if column == SPEED else 3)
         ours = row["System"].startswith(OURS)
         return {"group": row.get(group or "", ""), "label": row["System"], **cell, "text": shown, "highlighted": ours}
