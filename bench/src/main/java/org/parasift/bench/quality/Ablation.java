@@ -35,7 +35,7 @@ final class Ablation {
     /** Masks each group of the network's inputs. */
     Table inputs(Consumer<String> progress) {
         List<List<Object>> rows = new ArrayList<>();
-        rows.add(scores("Reference", "all parts", model));
+        rows.add(scores("Reference", "all parts", masked.unmasked()));
         masked.groups().forEach((name, inputs) -> {
             progress.accept("masking " + name);
             rows.add(scores("Inputs", "without " + name, masked.without(inputs)));
@@ -50,7 +50,8 @@ final class Ablation {
         String text =
                 "Each group of inputs is fixed at its mean, without retraining and at the same drop threshold. This shows"
                         + " how much the network relies on the group; one trained without it would probably lose less. The columns that start"
-                        + " with B show how much of each kind of inserted text is dropped. Intervals are 95% intervals by article. ";
+                        + " with B show how much of each kind of inserted text is dropped. Intervals are 95% intervals by article."
+                        + " The pass for unrelated paragraphs is off in every row. ";
         return new Table("Ablation", text + UnseenArticles.CAVEAT, String.join(" | ", head), rows);
     }
 

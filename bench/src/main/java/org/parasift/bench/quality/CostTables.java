@@ -65,14 +65,17 @@ final class CostTables {
 
     private Table textModel() {
         Model builtIn = ParagraphClassifier.builtIn().model();
+        MaskedNetworks masked = new MaskedNetworks(builtIn, articles);
+        Model reference = masked.unmasked();
         Map<String, ArticleCleaner> cleaners = new LinkedHashMap<>();
-        cleaners.put("all parts", cleaner(builtIn));
-        cleaners.put("recurrent layers", cleaner(new MaskedNetworks(builtIn, articles).withoutRecurrentLayers()));
-        Ablation.RULES.forEach(rule -> cleaners.put(Ablation.name(rule), cleaner(builtIn.without(rule))));
+        cleaners.put("all parts", cleaner(reference));
+        cleaners.put("recurrent layers", cleaner(masked.withoutRecurrentLayers()));
+        Ablation.RULES.forEach(rule -> cleaners.put(Ablation.name(rule), cleaner(reference.without(rule))));
         return timeTable(
                 "Without the recurrent layers or a rule",
                 "The time for " + articles.size()
-                        + " English articles on one thread. A masked input is still computed, so inputs"
+                        + " English articles on one thread, without the pass for unrelated paragraphs."
+                        + " A masked input is still computed, so inputs"
                         + " are not timed here; `bench network` times the encoder and the embeddings.",
                 List.copyOf(cleaners.keySet()),
                 timeArticles(List.copyOf(cleaners.values())));
@@ -87,13 +90,14 @@ final class CostTables {
         ArticleCleaner builtIn = ArticleCleaner.builtIn();
         Map<String, ArticleCleaner> cleaners = new LinkedHashMap<>();
         cleaners.put("built-in model", builtIn);
-        cleaners.put("--any-topic", builtIn.anyTopic());
         cleaners.put("--whole-lines", builtIn.wholeLines());
-        cleaners.put("both", builtIn.anyTopic().wholeLines());
+        cleaners.put("--keep-unrelated", builtIn.keepUnrelated());
+        cleaners.put("--any-topic", builtIn.anyTopic());
+        cleaners.put("--any-topic --keep-unrelated", builtIn.anyTopic().keepUnrelated());
         return timeTable(
-                "Without the topic model or the segmenter",
-                "These options switch off a part of the built-in model. The topic and segments reports show what each"
-                        + " part achieves.",
+                "Cleaning options",
+                "These options switch off a part of the built-in model. `--any-topic` can take longer, because the pass"
+                        + " for unrelated paragraphs then also reads the off-topic articles.",
                 List.copyOf(cleaners.keySet()),
                 timeArticles(List.copyOf(cleaners.values())));
     }

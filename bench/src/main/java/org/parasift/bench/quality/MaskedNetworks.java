@@ -17,7 +17,10 @@ import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.network.RowSum;
 import org.parasift.text.Article;
 
-/** Makes copies of a model whose network cannot see some of its inputs. Only weights change, so nothing is trained. */
+/**
+ * Makes copies of a model whose network cannot see some of its inputs. Only weights change, so nothing is trained. The
+ * copies have no pass for unrelated paragraphs, so compare them with {@link #unmasked}.
+ */
 final class MaskedNetworks {
     private final Model model;
     private final Network network;
@@ -68,6 +71,11 @@ final class MaskedNetworks {
 
     private static List<Integer> range(int start, int length) {
         return IntStream.range(start, start + length).boxed().toList();
+    }
+
+    /** Returns the copy that sees all inputs. */
+    Model unmasked() {
+        return with(network.layers());
     }
 
     /** Fixes some inputs at their means, by moving their mean contribution into the bias of the first layer. */

@@ -40,6 +40,19 @@ class MaskedNetworksTest {
     }
 
     @Test
+    void theReferenceDiffersFromTheCopiesOnlyInItsInputs() {
+        Article advertised = Article.of(
+                "advertised",
+                List.of(
+                        ARTICLE.text(0),
+                        "Play at our online casino and claim 100 free spins with your first deposit.",
+                        ARTICLE.text(1)));
+        assertThat(probabilities(masked.unmasked(), advertised))
+                .isEqualTo(probabilities(masked.without(List.of()), advertised))
+                .isEqualTo(probabilities(model.keepUnrelated(), advertised));
+    }
+
+    @Test
     void aLineWhoseInputsAreTheMeansKeepsItsScore() {
         assertThat(probabilities(masked.without(all), LINE).get(0))
                 .isCloseTo(probabilities(model, LINE).get(0), within(1e-4));

@@ -156,7 +156,7 @@ public final class TemplateBenchmark {
         return new Table(
                 "Drop threshold",
                 "The model alone on the blind test set: " + articles.size()
-                        + " English articles, each from another site.",
+                        + " English articles, each from another site." + Table.BIAS_NOTE,
                 "Threshold | Spam lines removed | Story lines kept | Story characters kept | Spam F1",
                 rows);
     }
