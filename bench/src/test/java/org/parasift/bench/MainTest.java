@@ -70,7 +70,7 @@ class MainTest {
         assertThat(out.toString())
                 .contains("model\n")
                 .contains("token\n")
-                .contains("tokenizers     How fast do the tokenizers of the JVM");
+                .contains("tokenizers     How fast are JVM tokenizers");
     }
 
     /** Benchmarks take minutes or hours, so only the words of these commands are tried. */

@@ -17,7 +17,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /** How fast are unigrams and bigrams extracted from texts of 1.3 kB? Each method returns the feature count. */
 @State(Scope.Thread)
-@Label(value = "What does it cost to come from a text to its words and word pairs?", items = "texts")
+@Label(value = "How fast are words and word pairs extracted?", items = "texts")
 public class ExtractBench {
     private final List<LabelledText> texts = LabelledText.generatedUpTo(4_000_000);
     private final long bytes = LabelledText.utf8Bytes(texts);

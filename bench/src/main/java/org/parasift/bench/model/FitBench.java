@@ -21,7 +21,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
  * problems with its own coordinate descent and reaches the same solution.
  */
 @State(Scope.Thread)
-@Label(value = "How long from labelled texts to a model, by the same trainer?", items = "texts")
+@Label(value = "How fast is training with the same algorithm?", items = "texts")
 public class FitBench {
     /** The trainer, in the syntax of {@code parasift train --trainer}. */
     @Param({"logistic", "liblinear(loss=logistic)", "liblinear(loss=svm)"})

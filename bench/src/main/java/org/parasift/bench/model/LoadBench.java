@@ -15,7 +15,7 @@ import org.parasift.classify.ModelFile;
 
 /** How fast do Parasift and Tribuo load the same weights from a temporary file? */
 @State(Scope.Thread)
-@Label(value = "How often in a second can a model be loaded?", items = "models")
+@Label(value = "How fast is a model loaded?", items = "models")
 public class LoadBench {
     private Path ours = Path.of("");
     private Path tribuos = Path.of("");

@@ -15,7 +15,7 @@ import org.parasift.classify.ModelFile;
 
 /** How fast do Parasift and Tribuo save the same weights to a temporary file? */
 @State(Scope.Thread)
-@Label(value = "How often in a second can a model be saved?", items = "models")
+@Label(value = "How fast is a model saved?", items = "models")
 public class SaveBench {
     private final SameWeights weights = SameWeights.of(LabelledText.generatedUpTo(4_000_000));
     private Path file = Path.of("");

@@ -24,7 +24,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
  * is unsuitable because it includes the offsets.
  */
 @State(Scope.Thread)
-@Label("What does it cost to come from English news to one hash a folded word?")
+@Label("How fast are words tokenized, case-folded and hashed?")
 public class FoldHashBench {
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
 

@@ -18,7 +18,7 @@ import org.parasift.token.Tokens;
  * scripts and on pathological input.
  */
 @State(Scope.Thread)
-@Label("Does the lead hold outside English?")
+@Label("How fast are tokenizers on other scripts?")
 public class ScriptsBench {
     @Param({"ENGLISH", "RUSSIAN", "MIXED", "PATHOLOGICAL"})
     public BenchText script = BenchText.ENGLISH;

@@ -22,7 +22,7 @@ import org.parasift.token.Tokens;
 
 /** How fast is each form of the token API on the same English news? */
 @State(Scope.Thread)
-@Label("Which way of asking for tokens costs how much?")
+@Label("How fast is each form of the token API?")
 public class ShapesBench {
     /** About the length of a news article. */
     private static final int PARAGRAPHS_AN_ARTICLE = 25;

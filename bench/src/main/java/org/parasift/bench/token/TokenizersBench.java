@@ -20,7 +20,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
  * the offsets of every token. {@link TokenizerAdapter} documents any extra work that a library does.
  */
 @State(Scope.Thread)
-@Label("How fast do the tokenizers of the JVM find the words of English news?")
+@Label("How fast are JVM tokenizers on English news?")
 public class TokenizersBench {
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
 
