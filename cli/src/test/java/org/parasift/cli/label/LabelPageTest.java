@@ -188,12 +188,15 @@ class LabelPageTest {
                 Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
             browser.await("document.querySelector('.paragraph') !== null");
             // Both models score better on the fifth article, and only the sixth teaches something.
+            // This is one expression, so that a status update cannot reset the curve in between.
             String plotted = browser.value("""
-                    curve = [[4, .6, .6], [5, .9, .9], [6, .8, .9]].map(([articles, before, after]) =>
-                      ({ articles, before, after, keptBefore: 1, keptAfter: 1 }));
-                    plot();
-                    [...document.querySelectorAll('#curve .dot')].map(dot => Math.sign(60 - dot.cy.baseVal.value))
-                      + ' ' + curve.map(hasGain)""");
+                    (() => {
+                      curve = [[4, .6, .6], [5, .9, .9], [6, .8, .9]].map(([articles, before, after]) =>
+                        ({ articles, before, after, keptBefore: 1, keptAfter: 1 }));
+                      plot();
+                      return [...document.querySelectorAll('#curve .dot')].map(dot => Math.sign(60 - dot.cy.baseVal.value))
+                        + ' ' + curve.map(hasGain);
+                    })()""");
             assertThat(plotted).isEqualTo("0,0,1 false,false,true");
         }
     }
