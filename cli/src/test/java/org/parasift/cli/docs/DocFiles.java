@@ -122,7 +122,7 @@ public final class DocFiles {
     public static void data(Path folder) throws IOException {
         Random random = new Random(2);
         for (String name : List.of("articles-dev", "articles-other", "pages-train", "pages-eval")) {
-            StringBuilder rows = new StringBuilder("article,paragraph,label,source,site,text\n");
+            StringBuilder rows = new StringBuilder("article,paragraph,label,kind,source,site,text\n");
             for (int a = 0; a < 24; a++) {
                 List<String> paragraphs = story(random, a);
                 int spam = paragraphs.size();
@@ -133,7 +133,7 @@ public final class DocFiles {
                                     ",",
                                     name + a,
                                     "" + p,
-                                    p < spam ? "on-topic" : "spam",
+                                    p < spam ? "on-topic,body" : "spam,promo",
                                     site,
                                     site,
                                     paragraphs.get(p)))

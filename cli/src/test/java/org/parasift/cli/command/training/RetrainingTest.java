@@ -166,7 +166,7 @@ class RetrainingTest {
         String setting = "network.lambda = 0.1";
         Path uncached = folder.resolve("uncached.psm");
         assertThat(computed(train(shared, output(), setting, "--cache", cache())))
-                .isEqualTo("network");
+                .isEqualTo("network, unrelated paragraphs");
         assertThat(computed(train(shared, uncached, setting))).isEqualTo(computed(first));
         assertThat(output()).hasSameBinaryContentAs(uncached);
     }
@@ -176,6 +176,19 @@ class RetrainingTest {
         assertThat(computed(train(shared, output(), "seed = 2", "--seed", 3, "--cache", cache())))
                 .isEqualTo(computed(first));
         assertThat(ModelFile.read(output()).manifest()).containsEntry("settings.seed", "3");
+    }
+
+    @Test
+    void dataWithoutAdvertisementsIsRefusedWithTheCause() throws IOException {
+        writeFiles(folder);
+        for (String name : List.of("unrelated-articles.jsonl", "unrelated-paragraphs.jsonl")) {
+            Path file = folder.resolve("train/labels/synthetic").resolve(name);
+            Files.writeString(file, Files.readString(file).replaceAll("\"(advert|comment-spam)\"", "\"gadget\""));
+        }
+        Run run = train(folder, output(), "");
+        assertThat(run.code()).as(run.err()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err()).contains("too few training texts for 'advertisement'");
+        assertThat(output()).doesNotExist();
     }
 
     @Test

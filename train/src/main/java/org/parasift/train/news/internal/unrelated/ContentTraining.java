@@ -3,6 +3,7 @@ package org.parasift.train.news.internal.unrelated;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -14,6 +15,7 @@ import org.parasift.features.VectorTable;
 import org.parasift.features.internal.network.Cosines;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.token.Tokenizer;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TwoClassRegression;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.unrelated.Text.Kind;
@@ -106,16 +108,30 @@ final class ContentTraining {
         float[][] folded = new float[Content.COUNT][];
         for (Content content : Content.values()) {
             TwoClassRegression regression = new TwoClassRegression(firstSubword + tableRows.length);
-            for (Row row : rows) {
-                if (selected.test(row.text) && trains(content, row)) {
-                    regression.add(row.columns, row.values, has(content, row.kind), weight(content, row));
-                }
+            for (Row row : examples(content, selected)) {
+                regression.add(row.columns, row.values, has(content, row.kind), weight(content, row));
             }
             double[] weights = regression.fit(settings.number("unrelated.content.cost"), settings.seed());
             biases[content.ordinal()] = (float) weights[intercept];
             folded[content.ordinal()] = fold(weights);
         }
         return ContentWeights.of(biases, folded);
+    }
+
+    /** Returns the selected rows that train a content's weights, and throws {@link InputException} if they lack a class. */
+    private List<Row> examples(Content content, Predicate<Text> selected) {
+        List<Row> examples = rows.stream()
+                .filter(row -> selected.test(row.text) && trains(content, row))
+                .toList();
+        if (examples.stream().map(row -> has(content, row.kind)).distinct().count() < 2) {
+            String name = content.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            throw new InputException(
+                    "unrelated.content",
+                    0,
+                    "too few training texts for '" + name + "'",
+                    "examples with and without it in at least two cross-validation folds");
+        }
+        return examples;
     }
 
     /** A story on an unknown topic may be soft news, and notices cannot be told from advertisements. */
