@@ -129,7 +129,8 @@ final class ContentTraining {
                     "unrelated.content",
                     0,
                     "too few training texts for '" + name + "'",
-                    "examples with and without it in at least two cross-validation folds");
+                    "examples with and without it in at least two cross-validation folds; "
+                            + "train/labels/README.md lists the files and kinds");
         }
         return examples;
     }
