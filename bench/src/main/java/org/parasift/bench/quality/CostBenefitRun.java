@@ -52,7 +52,7 @@ public record CostBenefitRun(Path folder, boolean quick) {
                         articles.hashes(),
                         articles.describe())
                 .withFinding(
-                        "On the English development sites, average precision is %.3f with all parts, and lowest (%.3f) %s.",
+                        "On the English development sites, average precision is %.3f with the whole network, and lowest (%.3f) %s.",
                         precision(inputs, inputs.rows().get(0)),
                         precision(inputs, worst),
                         inputs.cell(worst, "Recipe").text());
