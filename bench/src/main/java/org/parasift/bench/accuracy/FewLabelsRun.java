@@ -105,7 +105,7 @@ public final class FewLabelsRun {
                                 + ". AG News is scored on its test set, and the model-labelled sections on the articles that were not drawn.",
                         "Training | System | Accuracy",
                         run.rows)
-                .withChart("Accuracy, higher is better", "Accuracy", "System", "Training");
+                .withChart("Accuracy (%), higher is better", "Accuracy", "System", "Training");
         return new ScoreReport(
                         "few-labels",
                         "Accuracy with few labels",

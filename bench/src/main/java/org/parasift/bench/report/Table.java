@@ -58,12 +58,12 @@ public record Table(
      * bar. A bar is highlighted if its label is {@linkplain TableValue#strong bold} or starts with "Parasift".
      */
     public Table withChart(String axis, String valueColumn, String labelColumn) {
-        return withChart(new BarChart(axis, bars(valueColumn, labelColumn, Optional.empty())));
+        return withChart(new BarChart(axis, bars(axis, valueColumn, labelColumn, Optional.empty())));
     }
 
     /** Adds a bar chart in which consecutive rows with the same value in {@code groupColumn} share a heading. */
     public Table withChart(String axis, String valueColumn, String labelColumn, String groupColumn) {
-        return withChart(new BarChart(axis, bars(valueColumn, labelColumn, Optional.of(groupColumn))));
+        return withChart(new BarChart(axis, bars(axis, valueColumn, labelColumn, Optional.of(groupColumn))));
     }
 
     /** Adds a chart of arbitrary bars. A chart without bars is omitted. */
@@ -71,12 +71,13 @@ public record Table(
         return new Table(title, text, head, rows, bars.bars().isEmpty() ? Optional.empty() : Optional.of(bars));
     }
 
-    private List<BarChart.Bar> bars(String valueColumn, String labelColumn, Optional<String> groupColumn) {
-        double unit = valueColumn.endsWith("(%)") ? 100 : 1; // such cells store fractions
+    private List<BarChart.Bar> bars(String axis, String valueColumn, String labelColumn, Optional<String> groupColumn) {
         List<BarChart.Bar> bars = new ArrayList<>();
         for (List<TableValue> row : rows) {
             TableValue label = cell(row, labelColumn);
             TableValue value = cell(row, valueColumn);
+            // An estimate stores a fraction, even if its text is a percentage.
+            double unit = axis.contains("(%)") && value.json() instanceof Estimate ? 100 : 1;
             value.estimate()
                     .ifPresent(of -> bars.add(new BarChart.Bar(
                             groupColumn.map(column -> cell(row, column).text()).orElse(""),

@@ -18,4 +18,19 @@ class TableChartTest {
                         .bars())
                 .containsExactly(new BarChart.Bar("", "Parasift", 50, 25, 75, "50.00", true));
     }
+
+    @Test
+    void axisSelectsTheUnitWhateverTheNameOfTheColumn() {
+        List<List<Object>> rows = List.of(
+                List.of("estimate", TableValue.percent(new Estimate(0.5, 0.25, 0.75))),
+                List.of("formatted", TableValue.formatted("40.0%")));
+        Table table = new Table("Results", "", "Method | Accuracy", rows);
+        assertThat(table.withChart("Accuracy (%), higher is better", "Accuracy", "Method")
+                        .chart()
+                        .orElseThrow()
+                        .bars())
+                .containsExactly(
+                        new BarChart.Bar("", "estimate", 50, 25, 75, "50.00", false),
+                        new BarChart.Bar("", "formatted", 40, 40, 40, "40.0%", false));
+    }
 }

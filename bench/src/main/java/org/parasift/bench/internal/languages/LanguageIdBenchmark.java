@@ -35,6 +35,7 @@ public final class LanguageIdBenchmark {
             .collect(Collectors.toMap(pair -> pair.substring(0, 3), pair -> pair.substring(4)));
 
     private static final String HEAD = "identifier | texts | correct | unknown | wrong";
+    private static final String CORRECT_AXIS = "Fraction correct, higher is better";
 
     private final LanguageCodes codes = new LanguageCodes();
     private final Identifier parasift;
@@ -109,9 +110,12 @@ public final class LanguageIdBenchmark {
         Predicate<String> knownToBoth = knownToParasift.and(openNlp.languages()::contains);
         long shared = all.stream().filter(knownToBoth).count();
         List<Table> tables = List.of(
-                summary("The " + shared + " languages that both know", articles, sentences, knownToBoth),
-                summary("All " + all.size() + " languages", articles, sentences, language -> true),
-                summary("Languages that Parasift does not know", articles, sentences, knownToParasift.negate()),
+                summary("The " + shared + " languages that both know", articles, sentences, knownToBoth)
+                        .withChart(CORRECT_AXIS, "correct", "identifier"),
+                summary("All " + all.size() + " languages", articles, sentences, language -> true)
+                        .withChart(CORRECT_AXIS, "correct", "identifier"),
+                summary("Languages that Parasift does not know", articles, sentences, knownToParasift.negate())
+                        .withChart("Fraction wrong, lower is better", "wrong", "identifier"),
                 byLanguage(all, articles, sentences));
         Answers comparable = sentences.in(knownToBoth);
         String input = articleTexts.size() + " articles of NTREX-128 (Federmann, Kocmi and Xin 2022)";
@@ -150,8 +154,7 @@ public final class LanguageIdBenchmark {
                 row(openNlp.name() + ", articles", articles.in(language).openNlp()),
                 row(parasift.name() + ", sentences", sentences.in(language).parasift()),
                 row(openNlp.name() + ", sentences", sentences.in(language).openNlp()));
-        return new Table(title, "Fractions of the texts. OpenNLP always names its most probable language.", HEAD, rows)
-                .withChart("Fraction correct, higher is better", "correct", "identifier");
+        return new Table(title, "Fractions of the texts. OpenNLP always names its most probable language.", HEAD, rows);
     }
 
     private static List<Object> row(String name, List<Answer> answers) {
