@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.parasift</groupId>
     <artifactId>parasift-parent</artifactId>
-    <version>0.8.0</version>
+    <version>0.9.0</version>
   </parent>
   <artifactId>parasift-io</artifactId>
   <name>Parasift io</name>
