@@ -20,6 +20,7 @@ import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.BinaryRelevance;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.columns.TrainingColumns;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /**
@@ -176,7 +177,7 @@ public final class MultiLabelRun {
                 .toList();
         SparseWeights weights = SparseWeights.of(fit.keys(), calibrated);
         SortedMap<String, String> manifest =
-                TrainingManifest.ofMultiLabel(corpus, split, best.scores(), recipe, candidate.trainer(), seed);
+                TrainingColumns.addTo(TrainingManifest.ofMultiLabel(corpus, split, best.scores(), recipe, candidate.trainer(), seed), corpus.columns());
         manifest.put("weights", Integer.toString(weights.size()));
         manifest.putAll(fit.provenance());
         return new MultiLabelModel(

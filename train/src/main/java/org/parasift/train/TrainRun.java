@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -27,6 +26,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.columns.TrainingColumns;
 
 /**
  * Trains a linear model from scratch: reads labelled data, cross-validates, fits on all rows, and writes the model with its
@@ -230,8 +230,8 @@ public final class TrainRun {
     /** Writes the model, its manifest and its metrics. */
     static Result write(Corpus corpus, TrainedModel trained, Settings settings, Consumer<ObjectNode> moreMetrics)
             throws IOException {
-        Model model = trained.model();
-        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        SortedMap<String, String> manifest = TrainingColumns.addTo(trained.model().manifest(), settings.columns());
+        Model model = trained.model().withManifest(manifest);
         if (manifest.containsKey("base")) {
             // The sketches of the base model's thousands of articles stay in the model file.
             manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());

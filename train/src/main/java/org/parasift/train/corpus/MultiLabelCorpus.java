@@ -26,12 +26,14 @@ public final class MultiLabelCorpus {
     public static final String SEPARATOR = ";";
 
     private final Corpus texts;
+    private final CsvColumns columns;
     private final List<Example> rows;
     private final List<List<String>> labelSets;
     private final List<String> labels;
 
-    private MultiLabelCorpus(Corpus texts, List<List<String>> labelSets) {
+    private MultiLabelCorpus(Corpus texts, CsvColumns columns, List<List<String>> labelSets) {
         this.texts = texts;
+        this.columns = columns;
         this.rows = texts.counted();
         this.labelSets = labelSets;
         this.labels =
@@ -45,16 +47,16 @@ public final class MultiLabelCorpus {
 
     /** Reads a file in any format of {@link CorpusReader}. Throws {@link InputException} if the data is invalid. */
     public static MultiLabelCorpus read(Path path, CorpusOptions options, String separator) throws IOException {
-        return of(CorpusReader.forLabelCells(options).fileOrFolder(path), separator);
+        return of(CorpusReader.forLabelCells(options).fileOrFolder(path), options.columns(), separator);
     }
 
     /** Reads a stream to its end and closes it. Messages refer to it by {@code name}. */
     public static MultiLabelCorpus read(InputStream file, String name, CorpusOptions options, String separator)
             throws IOException {
-        return of(CorpusReader.forLabelCells(options).file(name, file), separator);
+        return of(CorpusReader.forLabelCells(options).file(name, file), options.columns(), separator);
     }
 
-    private static MultiLabelCorpus of(Corpus texts, String separator) {
+    private static MultiLabelCorpus of(Corpus texts, CsvColumns columns, String separator) {
         if (separator.isEmpty()) {
             throw new IllegalArgumentException("the label separator is empty");
         }
@@ -66,7 +68,7 @@ public final class MultiLabelCorpus {
         List<List<String>> written = texts.counted().stream()
                 .map(row -> List.copyOf(SeveralLabels.split(row.label(), separator)))
                 .toList();
-        MultiLabelCorpus corpus = new MultiLabelCorpus(texts, written);
+        MultiLabelCorpus corpus = new MultiLabelCorpus(texts, columns, written);
         corpus.checkCells();
         MultiLabelCorpus spelled =
                 corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), texts.notices());
@@ -145,7 +147,7 @@ public final class MultiLabelCorpus {
             }
             spelled.add(List.copyOf(set));
         }
-        return new MultiLabelCorpus(texts, List.copyOf(spelled));
+        return new MultiLabelCorpus(texts, columns, List.copyOf(spelled));
     }
 
     private String place(Example row) {
@@ -158,6 +160,11 @@ public final class MultiLabelCorpus {
      */
     public Corpus texts() {
         return texts;
+    }
+
+    /** Returns the columns that were requested. */
+    public CsvColumns columns() {
+        return columns;
     }
 
     /** Returns the number of texts that are trained on and scored. */

@@ -80,6 +80,11 @@ public final class DataOptions extends ReadingOptions {
         return corpus;
     }
 
+    /** Reads data that has at least two labels, and one per row. */
+    public Corpus readForTraining(Console console, Path data) throws IOException {
+        return read(console, data).trainable();
+    }
+
     /** Reads texts with any number of labels each from a file or standard input. */
     public MultiLabelCorpus readMultiLabel(Console console, Path data, String separator) throws IOException {
         MultiLabelCorpus corpus = OptionValues.isDash(data)

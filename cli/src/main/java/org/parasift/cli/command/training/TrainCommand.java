@@ -212,7 +212,7 @@ public final class TrainCommand extends BaseCommand {
         } else if (modelOut) {
             trainToStandardOutput(from);
         } else {
-            train(settings(from, to));
+            train(from, to);
         }
     }
 
@@ -268,13 +268,13 @@ public final class TrainCommand extends BaseCommand {
         Path file = TribuoTraining.file(to);
         String replaced = file.equals(to) ? "" : guard.conflict(file).orElse("");
         check(replaced.isEmpty(), file + " would overwrite " + replaced + " (choose another name)");
-        Corpus corpus = columns.read(console, from);
+        Corpus corpus = columns.readForTraining(console, from);
         TribuoTraining.run(console, corpus, vectors.read(console, corpus.articles()), settings(from, file));
     }
 
     private void trainToStandardOutput(Path from) throws IOException {
         try (TemporaryModel file = TemporaryModel.create()) {
-            ModelOption.write(console, train(settings(from, file.path())), Path.of("-"));
+            ModelOption.write(console, train(from, file.path()), Path.of("-"));
         }
     }
 
@@ -299,14 +299,16 @@ public final class TrainCommand extends BaseCommand {
                 : TrainingText.near(console.root().resolve("model").resolve(name));
     }
 
-    private Model train(TrainRun.Settings settings) throws IOException {
+    private Model train(Path from, Path to) throws IOException {
         boolean toFile = !OptionValues.isDash(output);
+        TrainRun.Settings settings;
         FinishedRun run;
         Findings findings = new Findings();
         try (ProgressBar bar = new ProgressBar(console, false)) {
             TrainRun.Progress progress = new Watch(bar, report.isWanted() ? findings : null);
             progress.step("reading", 0, 1);
-            Corpus corpus = columns.read(console, settings.data()).trainable();
+            Corpus corpus = columns.readForTraining(console, from);
+            settings = settings(from, to); // after reading, which may choose the columns
             CrossValidatedTraining training = new CrossValidatedTraining(corpus, settings, progress, toFile);
             run = fineTunes(corpus)
                     ? training.fineTune(console, base)
