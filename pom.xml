@@ -77,6 +77,8 @@
     <jacoco.argLine/>
     <skipTests>false</skipTests>
     <excludedGroups>slow</excludedGroups>
+    <!-- The time limit of each test, in seconds. -->
+    <test.timeout>300</test.timeout>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm.args>
@@ -329,6 +331,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -355,8 +362,32 @@
         </includes>
       </resource>
     </resources>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>${maven.multiModuleProjectDirectory}/src/test/resources</directory>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-compiler-plugin</artifactId>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <!-- Shared as source, because a test jar would have to be built before any module could be tested alone. -->
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                  <root>${maven.multiModuleProjectDirectory}/src/test/java</root>
+                </compileSourceRoots>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
@@ -511,6 +542,8 @@
             <parasift.differential>${parasift.differential}</parasift.differential>
             <parasift.caseFactor>${parasift.caseFactor}</parasift.caseFactor>
             <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -736,6 +769,7 @@
         <excludedGroups/>
         <parasift.differential>20000</parasift.differential>
         <parasift.caseFactor>10</parasift.caseFactor>
+        <test.timeout>1800</test.timeout>
         <sbom.phase>verify</sbom.phase>
       </properties>
     </profile>
@@ -888,6 +922,7 @@
         <jazzer.hooks>true</jazzer.hooks>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.jit/>
+        <test.timeout>86400</test.timeout>
       </properties>
       <build>
         <plugins>
@@ -923,6 +958,7 @@
       <id>long</id>
       <properties>
         <parasift.differential>20000000</parasift.differential>
+        <test.timeout>86400</test.timeout>
       </properties>
     </profile>
   </profiles>

@@ -112,7 +112,7 @@
                 <configuration>
                   <skip>${skipTests}</skip>
                   <target>
-                    <exec executable="sh" osfamily="unix" failonerror="true">
+                    <exec executable="sh" osfamily="unix" failonerror="true" timeout="${test.timeout}000">
                       <arg value="${project.basedir}/src/test/unpacked.sh"/>
                       <arg value="${project.build.directory}/parasift-${project.version}"/>
                     </exec>
@@ -143,6 +143,7 @@
               <goals>
                 <goal>test</goal>
               </goals>
+              <timeoutInSeconds>${test.timeout}</timeoutInSeconds>
               <streamLogsOnFailures>true</streamLogsOnFailures>
             </configuration>
             <executions>

@@ -17,7 +17,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <parasift.version>@project.version@</parasift.version>
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.timeout.default=600</argLine>
   </properties>
   <dependencies>
     <dependency>

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,6 +102,18 @@ class LauncherTest {
     void aBuildSaysHowFarItIs() throws Exception {
         assertThat(launch(Map.of("FAKE_SECONDS", "2"), "train").err())
                 .containsPattern("parasift: 2 of 6: Parasift core, [0-9]+ s\n");
+    }
+
+    /** Ignoring TERM has the same effect as the race in which dash loses that signal, but on every run. */
+    @Test
+    void aBuildEndsEvenIfItsProgressDisplayMissesASignal() throws Exception {
+        Path ignoring = folder.resolve("ignoring");
+        script(ignoring, """
+                trap '' TERM
+                exec sh "$@"
+                """);
+        launch(ignoring, folder, Map.of(), launcher.toString(), "train").succeeded();
+        assertThat(builds()).hasSize(1);
     }
 
     @Test
@@ -231,7 +242,6 @@ class LauncherTest {
     /** The archive is written only once the pipe has ended, so the test hangs if its writer holds the pipe open. */
     @ParameterizedTest
     @ValueSource(strings = {"classify", "spark"})
-    @Timeout(60)
     void aPipeEndsWithoutWaitingForTheArchive(String command) throws Exception {
         Files.writeString(root.resolve("jdk/release"), "JAVA_RUNTIME_VERSION=\"17\"\n");
         Path pipeline = folder.resolve("pipeline");
