@@ -21,6 +21,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
@@ -32,6 +33,8 @@ import org.parasift.train.TrainRun;
  * No class depends on itself through other classes, in any module, so the code can be read one class at a time from the bottom up. A
  * nested class counts as part of its outermost one. The test is in this module because only it depends on all the others.
  */
+@Tag("slow")
+@Tag("ci")
 class ClassCyclesTest {
     /** Cycles that public signatures of release 0.1.0 make. */
     private static final Set<Set<String>> RELEASED = Set.of(

@@ -76,6 +76,8 @@ class MainTest {
     /** Benchmarks take minutes or hours, so only the words of these commands are tried. */
     @ParameterizedTest
     @MethodSource
+    @Tag("slow")
+    @Tag("ci")
     void documentedCommandsParse(String arguments) {
         String[] words = Pattern.compile("'([^']*)'|[^ ]+")
                 .matcher(arguments)

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,8 @@ import org.parasift.features.LineMemory;
 
 /** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */
 @SuppressWarnings("deprecation") // covers every released method
+@Tag("slow")
+@Tag("ci")
 class ChangedModelsTest {
     private static final int CASE_FACTOR = Integer.getInteger("parasift.caseFactor", 1);
     private static final Model BUILT_IN = ParagraphClassifier.builtIn().model();

@@ -16,6 +16,7 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.command.ExitCode;
@@ -110,6 +111,8 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void sameCommandGivesSameBytes() throws IOException {
         Path one = root.resolve("one/m.psm");
         Path two = root.resolve("two/m.psm");

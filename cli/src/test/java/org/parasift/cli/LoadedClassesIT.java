@@ -6,11 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which classes the program loads. A dependency rule cannot show that a type test loads its class. */
+@Tag("slow")
+@Tag("ci")
 class LoadedClassesIT {
     @TempDir
     Path folder;

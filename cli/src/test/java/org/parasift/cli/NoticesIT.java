@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,8 @@ class NoticesIT {
 
     /** Shade's minimizeJar and JaCoCo read a jar from its start, without the central directory. */
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void everyJarCanBeStreamed() throws IOException {
         for (Path jar : ownJars()) {
             Map<String, Long> streamed = new TreeMap<>();

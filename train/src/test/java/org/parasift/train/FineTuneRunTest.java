@@ -14,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Decision;
@@ -105,6 +106,8 @@ class FineTuneRunTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void aModelFromScratchThatIsWorseThanTheBaseIsNotChosen() throws IOException {
         // The filter drops 3 of 12 on-topic articles, so it is disabled. The others are only partly labelled, so no
         // new filter is learned, and 6 of them resemble on-topic ones.
@@ -223,6 +226,8 @@ class FineTuneRunTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void theBaseIsAlsoComparedWithoutAFilterThatWasReplaced() throws IOException {
         Stream<Example> rows = Stream.concat(labelled(SPORT, 0, 8, true), labelled(FOOD, 0, 8, false));
         FineTuneRun.Result result = run(base(), corpus(rows));
@@ -243,6 +248,8 @@ class FineTuneRunTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void articlesThatTrainedTheBaseAreNeverScored() throws IOException {
         Model once = new FineTuner(base(), 1).fit(corpus(labelled(POLITICS, 0, 5, true)));
         FineTuneRun.Result partly = run(once, corpus(labelled(POLITICS, 2, 9, true)));

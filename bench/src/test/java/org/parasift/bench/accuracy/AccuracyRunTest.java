@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,8 @@ import org.parasift.bench.report.TableValue;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.train.corpus.Example;
 
+@Tag("slow")
+@Tag("ci")
 class AccuracyRunTest {
     @TempDir
     private Path folder;

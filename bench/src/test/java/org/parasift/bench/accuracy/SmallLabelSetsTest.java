@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
+@Tag("slow")
+@Tag("ci")
 class SmallLabelSetsTest {
     private static final List<String> NOTICES = List.of(
             "Neither side could be reached on Monday by the Ledger.",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.bench.BenchmarkMethods;
 import org.parasift.bench.text.Counters;
@@ -21,6 +22,8 @@ import org.tribuo.Prediction;
 import org.tribuo.classification.Label;
 
 /** Both systems of these benchmarks do the same work: same features, same labels, same probabilities. */
+@Tag("slow")
+@Tag("ci")
 class ModelBenchmarksTest {
     private static final int BYTES = 60_000;
 

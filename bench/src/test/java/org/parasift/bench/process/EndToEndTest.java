@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -120,6 +121,8 @@ class EndToEndTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("slow")
+    @Tag("ci")
     void peakMemoryIsThatOfTheProgram() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Path source = Files.writeString(
@@ -135,6 +138,8 @@ class EndToEndTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("slow")
+    @Tag("ci")
     void peakMemoryAddsUpTheProcessTree() throws Exception {
         // Each of the two subshells holds 20 MB.
         String script =

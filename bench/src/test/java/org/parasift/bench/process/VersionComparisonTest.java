@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -55,6 +56,8 @@ class VersionComparisonTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void warmUpWaitsForTheClassArchive() throws Exception {
         String store = "t=${0%/*}/cli/target; mkdir -p $t/a.new; (sleep 1.5; mv $t/a.new $t/a.jsa) & cat $2";
         try (VersionComparison run =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
@@ -12,6 +13,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 
+@Tag("slow")
+@Tag("ci")
 class MaskedNetworksTest {
     private static final Article LINE = Article.of("line", List.of("More talks on the border"));
     private static final Article ARTICLE = Article.of(

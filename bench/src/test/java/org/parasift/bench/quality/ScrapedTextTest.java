@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.classify.ArticleCleaner;
 
+@Tag("slow")
+@Tag("ci")
 class ScrapedTextTest {
     private static final String TEXT = String.join(
             "\\n",

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,8 @@ import org.tribuo.util.tokens.impl.SplitPatternTokenizer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /** Every benchmark method of this package does what its report will say: same sums and counts as the plainest code. */
+@Tag("slow")
+@Tag("ci")
 class TokenBenchmarksTest {
     private static final int BYTES = 60_000;
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.bench.report.ScoreReport;
@@ -20,6 +21,8 @@ import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicLabel;
 import org.parasift.train.topic.TopicTraining;
 
+@Tag("slow")
+@Tag("ci")
 class TopicRunTest {
     private static final String WAR = "The rebels and the militia broke the ceasefire that was agreed in the spring.";
     private static final String SPORT = "The striker and the goalkeeper won the league for the first time in a decade.";

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.LinearModel;
@@ -120,6 +121,8 @@ class FormatsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void pagesNested100000DeepDoNotBreakAnything() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("deep.html"), "<div>".repeat(100_000) + PROSE + "</div>".repeat(100_000));

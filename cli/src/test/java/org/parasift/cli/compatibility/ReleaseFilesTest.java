@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,8 @@ class ReleaseFilesTest {
 
     @ParameterizedTest
     @MethodSource("commands")
+    @Tag("slow")
+    @Tag("ci")
     void commandLinesEndWithTheSameCode(String line) {
         List<String> words = new ArrayList<>(List.of(line.split(" ", -1)));
         int code = Integer.parseInt(words.remove(0));

@@ -168,6 +168,8 @@ class DocCommandsIT {
 
     /** They are started with minutes to run, so here they are only compiled, as {@code java bench/Growth.java} does it. */
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void programsOfTheBenchFolderCompile() throws IOException {
         try (Stream<Path> files = Files.list(Run.PROJECT.resolve("bench"))) {
             List<String> programs = files.map(Path::toString)

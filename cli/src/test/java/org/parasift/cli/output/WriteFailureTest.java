@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,8 @@ import org.parasift.cli.LinearModel;
 import org.parasift.cli.Run;
 
 /** Whichever write fails, the run says so, and what was written is the beginning of what belongs there. */
+@Tag("slow")
+@Tag("ci")
 class WriteFailureTest {
     private static final int RECORDS = 1_500;
 

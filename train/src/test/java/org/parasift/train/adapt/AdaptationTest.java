@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Link;
@@ -131,6 +132,8 @@ class AdaptationTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void theComparisonIsOfArticlesThatWereHeldOut() {
         PairedComparison comparison =
                 Adaptation.heldOut(model(), SITE, labelled(12), 1).orElseThrow();
@@ -141,6 +144,8 @@ class AdaptationTest {
 
     /** They would say nothing of the model before. */
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void articlesThatTheModelKnowsAreNotCompared() {
         Model knowing = Adaptation.of(model(), SITE, labelled(6), 1).model();
         assertThat(Adaptation.heldOut(knowing, SITE, labelled(12), 1)

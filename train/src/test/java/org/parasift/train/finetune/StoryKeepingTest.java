@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,8 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
 /** Fine-tunes the built-in model on labels that tempt it to drop story text. */
+@Tag("slow")
+@Tag("ci")
 class StoryKeepingTest {
     private static final Model BASE = ParagraphClassifier.builtIn().model().anySubject();
 

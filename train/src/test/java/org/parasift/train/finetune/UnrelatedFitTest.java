@@ -113,6 +113,8 @@ class UnrelatedFitTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void furtherLabelsCanReverseEarlierOnes() {
         List<Example> allStory = labels().stream()
                 .map(row -> row.labelled("on-topic", "", Sure.YES))
@@ -122,6 +124,8 @@ class UnrelatedFitTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void theSameLabelsGiveTheSameBytes() throws IOException {
         assertThat(bytes(new FineTuner(BASE, 1).fit(labels()))).isEqualTo(bytes(new FineTuner(BASE, 1).fit(labels())));
     }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.Knowledge;
 import org.parasift.features.Lexicon;
@@ -18,6 +19,8 @@ import org.parasift.token.Tokens;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
+@Tag("slow")
+@Tag("ci")
 class UnsupervisedKnowledgeTest {
     private static final int ARTICLES = 240;
     private static final int LABELLED = 12;

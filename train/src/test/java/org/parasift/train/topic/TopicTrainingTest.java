@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
@@ -13,6 +14,8 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 
+@Tag("slow")
+@Tag("ci")
 class TopicTrainingTest {
     private static final String WAR = "Rebels and the militia broke the ceasefire near the river, residents said.";
     private static final String SPORT = "The striker and the goalkeeper won the league near the river, residents said.";

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +65,8 @@ class CorpusDataSourceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"logistic", "liblinear(loss=svm)", "naive-bayes"})
+    @Tag("slow")
+    @Tag("ci")
     void ourSolversTrainOnAnyDatasetAndSurviveSerialization(String solver) throws IOException {
         MutableDataset<Label> data = new MutableDataset<>(CorpusDataSource.read(SEEDS));
         Model<Label> model = new SolverTrainer(TrainerSpec.parse(solver), 1).train(data);

@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles and runs the Java code of the Tribuo guide. */
+@Tag("slow")
+@Tag("ci")
 class TutorialTest {
     private static final Path PROJECT = Path.of(System.getProperty("parasift.root", ".."));
     private static final String PROGRAM = """

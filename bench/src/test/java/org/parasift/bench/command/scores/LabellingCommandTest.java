@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.bench.Main;
@@ -18,6 +19,8 @@ import org.parasift.classify.ParagraphClassifier;
 import picocli.CommandLine;
 
 /** Runs the command on synthetic articles, with the built-in model to save training one. */
+@Tag("slow")
+@Tag("ci")
 class LabellingCommandTest {
     private static final String[] PLACES = {"Oslo", "Lima", "Cairo", "Delhi", "Quito", "Seoul", "Rome", "Accra"};
 

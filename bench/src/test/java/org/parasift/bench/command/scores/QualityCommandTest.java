@@ -21,6 +21,7 @@ import org.parasift.bench.quality.CostBenefitRun;
 import picocli.CommandLine;
 
 /** Tests {@code quality} and {@code costs} on a small folder of synthetic data. */
+@Tag("slow")
 class QualityCommandTest {
     private static final String[] WORDS = {
         "harbour", "minister", "border", "treaty", "vessel", "council", "winter", "grain", "pipeline", "envoy",
@@ -38,6 +39,7 @@ class QualityCommandTest {
     private final SplittableRandom random = new SplittableRandom(1);
 
     @Test
+    @Tag("ci")
     void missingFolderIsWrongUsage(@TempDir Path folder) {
         assertThat(run("quality")).isEqualTo(2);
         assertThat(run("quality", "--data", folder.resolve("none").toString())).isEqualTo(2);
@@ -45,6 +47,7 @@ class QualityCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void theReportQuotesNoTextAndTheModelsOptionOnlyWarns(@TempDir Path folder) throws IOException {
         Path data = data(folder.resolve("data"));
         JsonNode tables = tables("quality", data);
@@ -71,6 +74,7 @@ class QualityCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void tablesOnTrainingDataSaySoAndGroupByFileKindAndLanguage(@TempDir Path folder) throws IOException {
         JsonNode tables = tables("quality", data(folder.resolve("data")));
         assertThat(tables)
@@ -89,7 +93,6 @@ class QualityCommandTest {
     }
 
     @Test
-    @Tag("slow")
     void theAblationOptionGivesTheRowsOfCosts(@TempDir Path folder) throws IOException {
         Path data = data(folder.resolve("data"));
         JsonNode rows = tables("costs", data).get(0).get("rows");

@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 
+@Tag("slow")
+@Tag("ci")
 class LanguageIdBenchmarkTest {
     private static final String ARTICLES = """
             {"language": "deu", "text": "Die Regierung hat die Grenze am Montag wieder geöffnet.\\nViele Menschen warteten schon seit dem frühen Morgen auf der Brücke."}

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +20,8 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 
 /** Runs the real command line against a baseline whose margins are fixed. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
+@Tag("slow")
+@Tag("ci")
 class MultiLabelBenchmarkTest {
     /** Stores its option as the model, and prints it as the margins of every text. */
     private static final String CONSTANT = """

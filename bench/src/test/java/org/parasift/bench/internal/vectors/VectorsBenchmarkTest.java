@@ -8,12 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.TableValue;
 
+@Tag("slow")
+@Tag("ci")
 class VectorsBenchmarkTest {
     private final List<String> lines = new ArrayList<>();
 

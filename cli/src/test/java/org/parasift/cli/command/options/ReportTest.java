@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.LinearModel;
 import org.parasift.cli.Run;
 
 /** The page that {@code train} and {@code evaluate} write. */
+@Tag("slow")
+@Tag("ci")
 class ReportTest {
     @TempDir
     Path root;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,8 @@ class NextStepsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void labelsThatNoModelCanFollowAreCountedWithAnExample() throws IOException {
         Path labels = Files.writeString(folder.resolve("labels.csv"), StoryLossTest.conflictingLabels());
         assertThat(train(labels, "--any-topic").succeeded().out())
@@ -65,6 +68,8 @@ class NextStepsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void aFewArticlesDoNotReplaceWhatTheBuiltInModelKnows() throws IOException {
         assertThat(train(notices("on-topic", "spam", "Lane %d of the ring road is closed for resurfacing tonight."))
                         .succeeded()

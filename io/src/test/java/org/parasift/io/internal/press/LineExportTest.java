@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -214,6 +215,8 @@ class LineExportTest {
                 "/docview/",
                 "A: b␊"
             })
+    @Tag("slow")
+    @Tag("ci")
     void repeatedMarkersTakeLinearTime(String marker) {
         String export = PROQUEST.replace("One.", "https://" + marker.repeat(20_000) + " One.");
         Assertions.assertTimeoutPreemptively(Duration.ofSeconds(30), () -> word(export));

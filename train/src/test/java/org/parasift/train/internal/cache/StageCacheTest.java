@@ -117,6 +117,8 @@ class StageCacheTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void anEntryThatCannotBeWrittenIsOnlyAWarning() throws IOException {
         run("one");
         Path entry = entries().get(0);

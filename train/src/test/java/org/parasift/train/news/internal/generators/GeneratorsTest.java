@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,8 @@ class GeneratorsTest {
 
     @ParameterizedTest
     @MethodSource("names")
+    @Tag("slow")
+    @Tag("ci")
     void dependsOnlyOnItsSeed(String name) {
         assertThat(texts(name, 1)).isEqualTo(texts(name, 1)).isNotEqualTo(texts(name, 2));
     }
