@@ -1,7 +1,11 @@
+import os
 import sys
 import tempfile
 
 import pytest
+
+# The datasets library would report each call of load_dataset, even for a local file.
+os.environ["HF_HUB_OFFLINE"] = "1"
 
 
 @pytest.fixture

@@ -4,6 +4,9 @@ import argparse
 from collections.abc import Sequence
 from pathlib import Path
 
+import no_telemetry  # noqa: F401 (sets variables that the libraries below read)
+
+# isort: split
 import numpy as np
 from huggingface_hub import hf_hub_download
 

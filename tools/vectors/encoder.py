@@ -4,6 +4,9 @@ from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 
+import no_telemetry  # noqa: F401 (sets variables that the libraries below read)
+
+# isort: split
 import numpy as np
 import onnxruntime
 from numpy.typing import NDArray
