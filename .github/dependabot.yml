@@ -1,3 +1,4 @@
+# "Dependencies" in CONTRIBUTING.md gives the reason for each ignored update.
 version: 2
 updates:
   - package-ecosystem: maven
@@ -8,9 +9,22 @@ updates:
       maven:
         update-types: [minor, patch]
     ignore:
-      # See "Dependencies" in CONTRIBUTING.md.
       - dependency-name: "ml.dmlc:*"
-      # The project uses JUnit 5.
+      - dependency-name: "com.google.errorprone:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      - dependency-name: "org.apache.lucene:*"
+        update-types: ["version-update:semver-major"]
+      - dependency-name: "com.ibm.icu:*"
+        update-types: ["version-update:semver-major"]
+      - dependency-name: "org.apache.poi:*"
+      - dependency-name: "org.odftoolkit:*"
+      - dependency-name: "org.netpreserve:jwarc"
+      - dependency-name: "org.dhatim:fastexcel-reader"
+      - dependency-name: "org.scala-lang:*"
+      - dependency-name: "org.apache.spark:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      - dependency-name: "com.fasterxml.jackson.core:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "org.junit*"
         update-types: ["version-update:semver-major"]
 
@@ -21,6 +35,19 @@ updates:
     groups:
       python:
         update-types: [minor, patch]
+    ignore:
+      - dependency-name: lxml
+        versions: [">=6.2"]
+      - dependency-name: beautifulsoup4
+        versions: [">=5"]
+      - dependency-name: huggingface*hub
+        versions: [">=3"]
+      - dependency-name: numpy
+        versions: [">=2.5"]
+      - dependency-name: scipy
+        versions: [">=1.18"]
+      - dependency-name: scikit-learn
+        versions: [">=1.10"]
 
   - package-ecosystem: github-actions
     directory: /
