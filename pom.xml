@@ -755,7 +755,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds the few slow tests that are also tagged ci. -->
+    <!-- Adds the slow tests that are also tagged ci. -->
     <profile>
       <id>ci</id>
       <properties>

@@ -4,13 +4,11 @@
 work=$(mktemp -d)
 trap clean_up EXIT
 
-# The steps keep all cores busy, so Maven should spend no CPU time on concurrent garbage collection. Options from the
-# environment may select another collector, and Java refuses to start with two.
-if [ -z "${MAVEN_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}" ]; then
-    export MAVEN_OPTS='-XX:+UseSerialGC -Xms512m'
-    if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
-        MAVEN_OPTS+=' -XX:+UseTransparentHugePages'
-    fi
+# Maven is faster with large pages, which Linux may provide only on request. Options from the environment may select ZGC,
+# which warns about them.
+if [ -z "${MAVEN_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}" ] &&
+    grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
+    export MAVEN_OPTS=-XX:+UseTransparentHugePages
 fi
 
 clean_up() {
