@@ -35,7 +35,9 @@ import org.parasift.text.ParagraphSplitter;
 @Tag("ci")
 class ReleasedModelsTest {
     static final List<String> RELEASES =
-            List.of("09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e", "d00be5e7");
+            List.of("09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e", "d00be5e7", "67a3887a");
+
+    private static final String FIRST_WITH_UNRELATED_PASS = "67a3887a";
 
     private static final Path ROOT = Path.of(System.getProperty("parasift.root", ".."));
 
@@ -128,7 +130,19 @@ class ReleasedModelsTest {
         describe("html", classifier.withMarkup(() -> markup).forPage(page), page.article(), found);
         WebPage bare = ArticleIO.fromHtml(paragraphs);
         describe("bare-html", classifier.withMarkup(() -> markup).forPage(bare), bare.article(), found);
+        if (RELEASES.indexOf(release) >= RELEASES.indexOf(FIRST_WITH_UNRELATED_PASS)) {
+            describeUnrelated(classifier.withMarkup(() -> markup), found);
+        }
         return found;
+    }
+
+    private static void describeUnrelated(ParagraphClassifier classifier, List<String> into) {
+        UnrelatedTexts.texts().forEach((name, text) -> describe(name, classifier, text(text), into));
+        describe("soft-story", classifier.anyTopic(), text(UnrelatedTexts.SOFT_STORY), into);
+        for (String element : List.of("p", "blockquote", "li")) {
+            WebPage page = ArticleIO.fromHtml(UnrelatedTexts.page(element));
+            describe("gossip-in-" + element, classifier.forPage(page), page.article(), into);
+        }
     }
 
     /** Releases before 0.2.0 had no markup model, so they use the first one. */
