@@ -67,16 +67,18 @@ final class EuropresseHtml {
                 article.select(".DocHeader").text());
 
         article.select(NOT_BODY).remove();
-        article.select("> header").forEach(EuropresseHtml::keepOnlyLead);
+        article.select("> header").forEach(header -> keepOnlyLead(header, title));
         if (article.nameIs("td")) {
             removeLicence(article);
         }
         return citation.withHtml(article.childNodes());
     }
 
-    private static void keepOnlyLead(Element header) {
+    private static void keepOnlyLead(Element header, String title) {
         List<Element> lead = header.select("p, .rdp__subtitle").stream()
-                .filter(block -> block.hasClass("rdp__subtitle") || ExportLines.isProse(block.text()))
+                .filter(block -> block.hasClass("rdp__subtitle")
+                        || ExportLines.isProse(block.text())
+                        || (Headlines.isPhrase(block.text()) && !title.contains(block.text())))
                 .toList();
         header.empty().appendChildren(lead);
     }

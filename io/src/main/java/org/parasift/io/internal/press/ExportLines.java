@@ -104,7 +104,7 @@ final class ExportLines {
             return false;
         }
         // A list of results has headlines, which do not end with a full stop.
-        if (LIST_MARKER.matcher(first).lookingAt()) {
+        if (isListItem(first)) {
             return line.endsWith(".") && isStatement(line);
         }
         if (line.contains("|") || line.contains("\t")) {
@@ -114,6 +114,10 @@ final class ExportLines {
             return isLongProse(line) || isStatement(value(line));
         }
         return isProse(line) || line.length() > MIN_STORY_LENGTH || (!isField(first) && isRunningText(line));
+    }
+
+    static boolean isListItem(String line) {
+        return LIST_MARKER.matcher(line).lookingAt();
     }
 
     static String withoutListMarker(String line) {

@@ -44,6 +44,8 @@ final class FactivaFields {
             // Prose that follows the header without a code is the story too.
             if (PROSE_CODES.contains(code) || (fields.containsKey("SN") && isUncoded(code, fields, value))) {
                 body.add(value);
+            } else if (code.equals("HD")) {
+                fields.merge(code, withoutBar(value.text()), (above, line) -> above + " " + line);
             } else if (!value.text().isEmpty()) {
                 fields.putIfAbsent(code, withoutBar(value.text()));
             }

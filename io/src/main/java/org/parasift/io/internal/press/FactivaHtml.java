@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jsoup.nodes.Element;
 import org.jsoup.select.Elements;
 
@@ -74,7 +75,7 @@ final class FactivaHtml {
         int start = ExportLines.find(blocks, header, FactivaHtml::isBody);
         List<String> lines =
                 blocks.subList(header, start).stream().map(Element::text).toList();
-        Citation citation = FactivaHeader.below(title(article), lines);
+        Citation citation = FactivaHeader.below(title(article) + " " + subheading(blocks.subList(header, start)), lines);
         if (start == blocks.size()) {
             return citation.withText("");
         }
@@ -122,5 +123,19 @@ final class FactivaHtml {
         return headline.selectFirst(".counted") == null
                 ? headline.text()
                 : headline.text().replaceFirst("^\\d+\\) ", "");
+    }
+
+    /** Returns the further lines of a headline, which precede the author and the word count. */
+    private static String subheading(List<Element> header) {
+        return header.stream()
+                .takeWhile(block -> block.selectFirst(HEADLINE) != null || isUnmarkedSubheading(block))
+                .map(Element::text)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static boolean isUnmarkedSubheading(Element block) {
+        return !block.hasClass("author")
+                && Headlines.isPhrase(block.text())
+                && PressDate.iso(block.text()).isEmpty();
     }
 }

@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
  * then the body, the publisher and the accession number. One with its indexing is read by {@link FactivaFields}.
  */
 final class FactivaLayout {
-    private static final Pattern BYLINE = Pattern.compile("(?iu:By|Von|Par|Por|Di|Door)\\h\\p{Lu}");
     private static final Pattern CREDIT = Pattern.compile("(?iu)copyright|[©ⓒ]|\\(c\\)|droits");
     private static final Pattern LANGUAGE =
             Pattern.compile("(?iu)english|englisch|anglais|inglés|german|deutsch|french|français|spanish|español");
@@ -54,7 +53,7 @@ final class FactivaLayout {
     static int headline(List<ExportLine> lines, int count) {
         if (isCompact(lines, count + 1)) {
             for (int i = count; i > 0 && i >= count - 2; i--) {
-                boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(BYLINE);
+                boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(Headlines.BYLINE);
                 if (lines.get(i).afterGap() && onlyByline && isHeadline(lines.get(i - 1))) {
                     return i - 1;
                 }
@@ -67,7 +66,7 @@ final class FactivaLayout {
                 break;
             }
             if (isHeadline(line)
-                    && !line.startsWith(BYLINE)
+                    && !line.startsWith(Headlines.BYLINE)
                     && (longest == count
                             || line.text().length() >= lines.get(longest).text().length())) {
                 longest = i;
@@ -107,12 +106,14 @@ final class FactivaLayout {
     private static ArticleParts parts(List<ExportLine> lines, int date, int markers) {
         boolean counted = date > 0 && FactivaHeader.isWordCount(lines, date - 1);
         int count = counted ? date - 1 : date;
-        int headline = headline(lines, count);
+        int known = headline(lines, count);
+        int headline = known < count ? Headlines.start(lines, known, 0) : count;
+        String title = Headlines.join(lines.subList(headline, Headlines.end(lines, known, count)));
         List<String> texts = ExportLine.texts(lines);
         int source = FactivaHeader.sourceIndex(texts, date);
         boolean hasSource = source < texts.size() && FactivaHeader.isSource(texts.get(source));
         Citation citation = new Citation(
-                headline < count ? texts.get(headline) : "", hasSource ? texts.get(source) : "", texts.get(date));
+                title, hasSource ? texts.get(source) : "", texts.get(date));
 
         int start = headerEnd(lines, date, hasSource ? source + 1 : source);
         List<ExportLine> body = withoutClosingFields(lines.subList(start, lines.size()), citation.source());

@@ -49,7 +49,8 @@ final class HeadlineLines {
         return 0;
     }
 
-    private static String letters(String text) {
+    /** Returns the letters and digits of a text. */
+    static String letters(String text) {
         return IGNORED.matcher(text).replaceAll("");
     }
 }

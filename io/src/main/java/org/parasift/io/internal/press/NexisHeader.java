@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * The lines below the counter of a classic Nexis article: a centred source, date and edition, the headline, and the first
- * field. The date and the headline may be missing.
+ * field. The date and the headline may be missing, and the copyright may precede the source.
  */
 final class NexisHeader {
     /** The fields that can follow the headline, which may start with "SYRIA:" too. */
@@ -13,7 +13,12 @@ final class NexisHeader {
             + "|AUTOR|RUBRIK|LÄNGE|AUTEUR|RUBRIQUE|LONGUEUR|ENCART|ORIGINE-DEPECHE|SECCIÓN|LONGITUD|LENGTE):");
 
     static final int MAX_LINES = 25;
-    static final int MAX_TITLE_LINES = 5;
+
+    /** Old articles have their headline in a field. */
+    static final Pattern HEADLINE = Pattern.compile("HEADLINE:");
+
+    private static final Pattern BODY = Pattern.compile("(?:BODY|TEXT):");
+    private static final Pattern DISTRIBUTOR = Pattern.compile("(?i)(?:distributed|provided) by\\b");
 
     private static final Pattern EDITION =
             Pattern.compile("(?iu)(?:\\S+ ){0,3}(?:[eé]dition|ausgabe)(?: \\d+)?;?|correction appended");
@@ -31,10 +36,36 @@ final class NexisHeader {
     NexisHeader(List<ExportLine> below) {
         List<ExportLine> head = below.subList(0, Math.min(below.size(), MAX_LINES));
         lines = head.subList(0, ExportLines.find(head, 0, ExportMarkers::isCounter));
-        source = ExportLines.find(lines, 0, line -> !ExportLines.isCopyright(line.text()));
+        source = sourceIndex(lines);
         int first = ExportLines.find(lines, source + 1, line -> line.startsWith(FIELD));
         field = first < lines.size() ? first : -1;
         date = findDate(lines.subList(0, Math.min(first, source + MAX_MASTHEAD_LINES)), source);
+    }
+
+    /** Returns the index of the source, which follows all lines of a copyright at the top. */
+    static int sourceIndex(List<ExportLine> lines) {
+        int source = ExportLines.find(lines, 0, line -> !ExportLines.isCopyright(line.text()));
+        if (source == 0) {
+            return source;
+        }
+        List<ExportLine> masthead = lines.subList(0, Math.min(lines.size(), source + 2 * MAX_MASTHEAD_LINES));
+        int end = ExportLines.find(masthead, source, NexisHeader::isBelowSource);
+        for (int i = source; i < end - 1; i++) {
+            ExportLine line = lines.get(i);
+            boolean wrapped = i == source && line.continues(lines.get(i - 1)) && !lines.get(i - 1).text().endsWith(".");
+            if (isCredit(line) || (wrapped && !line.formatting().continued())) {
+                source = i + 1;
+            }
+        }
+        return source;
+    }
+
+    private static boolean isBelowSource(ExportLine line) {
+        return line.startsWith(FIELD) || (PressDate.isDateLine(line.text()) && !isCredit(line));
+    }
+
+    private static boolean isCredit(ExportLine line) {
+        return ExportLines.isNotice(line.text()) || line.startsWith(DISTRIBUTOR);
     }
 
     private static int findDate(List<ExportLine> lines, int source) {
@@ -65,21 +96,44 @@ final class NexisHeader {
             return start;
         }
         int blockEnd = ExportLines.find(lines, start + 1, ExportLine::afterGap);
-        if (field > start && Math.min(field, blockEnd) <= start + MAX_TITLE_LINES) {
+        if (field > start && Math.min(field, blockEnd) <= start + Headlines.MAX_LINES) {
             return Math.min(field, blockEnd);
         }
         int end = wrappedEnd(start);
-        return end > start + MAX_TITLE_LINES
+        return end > start + Headlines.MAX_LINES
                         || ExportLines.isProse(lines.get(end - 1).text())
                 ? start
                 : end;
     }
 
-    /** Old articles have their headline in a field. */
+    /** Returns the index of the field with the headline, or -1. */
+    int headlineField() {
+        int label = ExportLines.find(lines, 0, line -> line.startsWith(HEADLINE));
+        return label < lines.size() ? label : -1;
+    }
+
+    /** Returns the index after that field. Its further lines end at a blank line, unless the story follows without one. */
+    int headlineFieldEnd() {
+        int label = headlineField();
+        int next = ExportLines.find(lines, label + 1, NexisHeader::isLabelled);
+        int blockEnd = Math.min(next, ExportLines.find(lines, label + 1, ExportLine::afterGap));
+        if (next < lines.size() && next == blockEnd) {
+            return blockEnd;
+        }
+        int end = wrappedEnd(label);
+        while (end < blockEnd && Headlines.isOpen(lines.get(end - 1).text())) {
+            end = wrappedEnd(end);
+        }
+        return end;
+    }
+
+    private static boolean isLabelled(ExportLine line) {
+        return line.startsWith(FIELD) || line.startsWith(BODY);
+    }
+
     private String title() {
-        int label = ExportLines.find(lines, 0, line -> line.text().startsWith("HEADLINE:"));
-        return label < lines.size()
-                ? ExportLines.value(join(label, wrappedEnd(label)))
+        return headlineField() >= 0
+                ? ExportLines.value(join(headlineField(), headlineFieldEnd()))
                 : join(mastheadEnd(), headlineEnd());
     }
 
@@ -105,13 +159,13 @@ final class NexisHeader {
         int end = start + 1;
         while (end < lines.size()
                 && lines.get(end).continues(lines.get(end - 1))
-                && !lines.get(end).startsWith(FIELD)) {
+                && !isLabelled(lines.get(end))) {
             end++;
         }
         return end;
     }
 
     private String join(int from, int to) {
-        return String.join(" ", ExportLine.texts(lines.subList(from, to)));
+        return Headlines.join(lines.subList(from, to));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
+import org.parasift.io.internal.markup.HtmlText;
 
 /**
  * Reads Nexis's HTML. An article is a sequence of blocks: a counter, the source, the date, the headline, fields, the
@@ -96,17 +97,48 @@ final class NexisHtml {
     }
 
     private PressArticle read() {
-        int source = ExportLines.find(
-                lines, ExportLines.isCounter(lines.get(0)) ? 1 : 0, line -> !ExportLines.isCopyright(line));
+        Source publication = source();
+        int source = publication.block();
         int start = mastheadEnd(source);
         if (start == blocks.size()) {
             return Citation.NONE.withHtml(blocks); // such as a notice in place of an article
         }
         int date = ExportLines.find(lines, source + 1, PressDate::hasYear);
         int end = start < blocks.size() - 1 && endsWithCopyright() ? blocks.size() - 1 : blocks.size();
-        Optional<String> title = title(start, end);
-        return new Citation(title.orElse(""), lines.get(source), date < start ? dateIn(blocks.get(date)) : "")
-                .withHtml(body(blocks.subList(title.isPresent() ? start + 1 : start, end)));
+        int labelled = ExportLines.find(blocks, start, this::isHeadlineField);
+        int headline = labelled < end ? labelled : start;
+        Optional<String> title = title(headline, end);
+        List<Element> rest = new ArrayList<>(blocks.subList(start, end));
+        if (title.isPresent()) {
+            rest.remove(headline - start);
+        }
+        return new Citation(title.orElse(""), publication.name(), date < start ? dateIn(blocks.get(date)) : "")
+                .withHtml(body(rest));
+    }
+
+    /** The name of the publication, and the index of its block. */
+    private record Source(String name, int block) {}
+
+    /** Finds the source. A copyright above it may have its own blocks, or share one with it. */
+    private Source source() {
+        int first = ExportLines.isCounter(lines.get(0)) ? 1 : 0;
+        if (!ExportLines.isCopyright(ExportLines.at(lines, first))) {
+            return new Source(ExportLines.at(lines, first), first);
+        }
+        List<ExportLine> masthead = new ArrayList<>();
+        List<Source> candidates = new ArrayList<>();
+        for (int i = first; i < blocks.size() && masthead.size() < NexisHeader.MAX_LINES; i++) {
+            for (ExportLine line : ExportLine.inText(HtmlText.of(ExportHtml.fragment(List.of(blocks.get(i)))))) {
+                masthead.add(line);
+                candidates.add(new Source(line.text(), i));
+            }
+        }
+        int source = NexisHeader.sourceIndex(masthead);
+        return source < candidates.size() ? candidates.get(source) : new Source("", blocks.size());
+    }
+
+    private boolean isHeadlineField(Element block) {
+        return NexisHeader.HEADLINE.matcher(block.text()).lookingAt() && isField(block);
     }
 
     /** Returns the end of the centred blocks with the source, date and edition. */

@@ -55,7 +55,7 @@ final class NexisLayout {
         if (!header.hasDate() && !header.hasField()) {
             return Optional.empty();
         }
-        int start = readOpeningFields(header.headlineEnd());
+        int start = readOpeningFields(header);
         int end = closingStart(start);
         body.addAll(lines.subList(start, end));
         int copyright = copyrightStart(end);
@@ -73,22 +73,27 @@ final class NexisLayout {
     }
 
     /** Adds the prose among the fields of the header, and returns the index after the last field. */
-    private int readOpeningFields(int from) {
+    private int readOpeningFields(NexisHeader header) {
         List<ExportLine> head = lines.subList(0, Math.min(lines.size(), NexisHeader.MAX_LINES));
-        int index = from;
+        int index = header.headlineEnd();
+        boolean belowHeadline = true;
         while (index < lines.size()) {
             int next = ExportLines.find(head, index, line -> line.startsWith(NexisHeader.FIELD));
             ExportLine line = lines.get(index);
             boolean fieldFollows = next < head.size();
-            if (line.startsWith(NexisHeader.FIELD)
+            if (index == header.headlineField()) {
+                index = header.headlineFieldEnd();
+                belowHeadline = true;
+            } else if (line.startsWith(NexisHeader.FIELD)
                     || line.text().startsWith("BODY:")
                     || (fieldFollows && line.startsWith(ANY_FIELD) && !isProseUpTo(index, fieldEnd(index)))) {
                 int end = fieldEnd(index);
                 readField(index, end);
                 index = end;
-            } else if (fieldFollows && next - index <= NexisHeader.MAX_TITLE_LINES) {
+                belowHeadline = false;
+            } else if (fieldFollows && next - index <= Headlines.MAX_LINES) {
                 // A subheading, or the rest of a byline.
-                if (line.afterGap() || isProseUpTo(index, next)) {
+                if (belowHeadline || line.afterGap() || isProseUpTo(index, next)) {
                     body.add(line);
                 }
                 index++;

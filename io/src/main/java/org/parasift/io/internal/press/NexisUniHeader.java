@@ -71,13 +71,15 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
         if (source < 0 || (date < 0 && hasProse(lines, source, end))) {
             return Optional.empty();
         }
-        int headline = headline(lines, first, source);
-        int headlineEnd = ExportLines.find(
-                lines.subList(0, source),
-                headline + 1,
-                line -> !line.formatting().continued());
+        int known = headline(lines, first, source);
+        boolean isFirst = known == source || lines.get(known).hasBookmark(ExportMarkers.BOOKMARK);
+        int headline = isFirst ? known : Headlines.start(lines, known, belowCover(lines, first, known));
+        int collection = ExportLines.find(lines.subList(0, source), known + 1, line -> line.matches(COLLECTION));
+        int paragraphEnd = ExportLines.find(
+                lines.subList(0, source), known + 1, line -> !line.formatting().continued());
+        int headlineEnd = Math.max(paragraphEnd, Headlines.end(lines, known, collection));
         Citation citation = new Citation(
-                String.join(" ", ExportLine.texts(lines.subList(headline, headlineEnd))),
+                Headlines.join(lines.subList(headline, headlineEnd)),
                 lines.get(source).text(),
                 date < 0 ? "" : withoutAddress(lines.get(date)));
         List<ExportLine> header = lines.subList(headline, lines.size());
@@ -132,6 +134,12 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
         boolean opens =
                 farther == 0 && candidate.length() > lines.get(nearest).text().length() && !candidate.endsWith(".");
         return opens || lines.get(nearest).matches(COLLECTION) ? farther : nearest;
+    }
+
+    /** A cover page ends with fields such as the search terms. A first line with a colon is a headline. */
+    private static int belowCover(List<ExportLine> lines, int first, int headline) {
+        int field = last(Math.max(1, first), headline, i -> ExportLines.isField(lines.get(i).text()));
+        return field < 0 ? first : headline;
     }
 
     private static boolean endsMasthead(ExportLine line) {

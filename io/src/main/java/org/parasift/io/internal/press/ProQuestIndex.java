@@ -18,6 +18,9 @@ final class ProQuestIndex {
     /** The lines at the end of a text that look like fields. */
     private static final Pattern CAPTION = Pattern.compile("(?i)(?:caption|credit|illustration|photo)\\b");
 
+    private static final Pattern TITLE = Pattern.compile("(?:Title|Titel|Titre|Título|Titolo|Tytuł)\\h?:");
+    private static final Pattern SUBHEADING = Pattern.compile("[:;].*");
+
     private static final int MAX_VALUE_LINES = 6;
     private static final int MAX_TERM_LENGTH = 20;
 
@@ -79,11 +82,25 @@ final class ProQuestIndex {
         return start;
     }
 
-    /** Of a wrapped headline, only the first line is known. */
+    /** Returns whether the field for the title starts with a text. */
+    static boolean listsTitle(List<ExportLine> lines, String text) {
+        return lines.stream().anyMatch(line -> line.startsWith(TITLE) && startsWith(line.value().text(), text));
+    }
+
+    /** The field may spell the subheading differently, and only the first line of a wrapped headline may be known. */
     private static boolean repeats(List<ExportLine> field, String title) {
         String headline = ExportLines.oneLine(title);
         String value = value(field);
+        if (field.get(0).startsWith(TITLE) && startsWith(value, SUBHEADING.matcher(headline).replaceFirst(""))) {
+            return true;
+        }
         return !headline.isEmpty() && (field.size() > 1 ? value.startsWith(headline) : value.equals(headline));
+    }
+
+    /** Compares without case and punctuation. */
+    private static boolean startsWith(String value, String text) {
+        String letters = HeadlineLines.letters(text);
+        return !letters.isEmpty() && HeadlineLines.letters(value).regionMatches(true, 0, letters, 0, letters.length());
     }
 
     private static boolean holdsStatement(List<ExportLine> field) {

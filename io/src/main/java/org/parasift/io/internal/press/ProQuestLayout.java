@@ -34,11 +34,12 @@ final class ProQuestLayout {
         int end = ExportLines.find(piece, Math.max(sign, texts.length()), ProQuestSections::isRule);
         int title = titleIndex(piece.subList(0, end), rule, sign);
         boolean hasTitle = title < sign && !isText(piece.get(title));
-        List<ExportLine> lines = piece.subList(hasTitle ? title + 1 : title, end);
+        int titleEnd = hasTitle ? titleEnd(piece.subList(0, end), title, sign) : title;
+        List<ExportLine> lines = piece.subList(titleEnd, end);
 
         int label = ExportLines.find(lines, 0, line -> line.startsWith(ProQuestHeader.FULL_TEXT));
         int anchor = ProQuestIndex.anchor(lines);
-        String headline = hasTitle ? piece.get(title).text() : "";
+        String headline = Headlines.join(piece.subList(title, titleEnd));
         List<ExportLine> body = body(lines, label, anchor, headline);
         List<ExportLine> outside = new ArrayList<>(CoverPage.proseIn(piece.subList(0, title)));
         if (anchor < lines.size() && (label < anchor || label == lines.size())) {
@@ -62,7 +63,7 @@ final class ProQuestLayout {
         // A record without any text would fail, although the database lists it.
         return Optional.of(new ArticleParts(
                 citation,
-                body.isEmpty() ? List.of(piece.get(title)) : body,
+                body.isEmpty() ? piece.subList(title, Math.max(title + 1, titleEnd)) : body,
                 outside,
                 rule >= 0 || hasId ? signs : 0,
                 false));
@@ -79,6 +80,23 @@ final class ProQuestLayout {
             return counter + 1;
         }
         return header - (ProQuestCitation.isInfo(lines.get(header - 1).text()) ? 2 : 1);
+    }
+
+    /** Returns the index after the headline. Unless a field of the header follows them, further lines may be the text. */
+    private static int titleEnd(List<ExportLine> lines, int title, int sign) {
+        int header = ExportLines.find(lines, title + 1, ProQuestHeader::isHeaderField);
+        if (header > sign || header > title + Headlines.MAX_LINES) {
+            return title + 1;
+        }
+        int field = ExportLines.find(
+                lines.subList(0, header),
+                title + 1,
+                line -> ExportLines.isField(line.text()) || ProQuestCitation.isInfo(line.text()));
+        int end = Headlines.end(lines, title, field);
+        while (end < header && ProQuestIndex.listsTitle(lines, Headlines.join(lines.subList(title, end + 1)))) {
+            end++;
+        }
+        return end;
     }
 
     private static boolean isText(ExportLine line) {

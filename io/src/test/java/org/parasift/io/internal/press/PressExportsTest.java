@@ -186,6 +186,25 @@ class PressExportsTest {
                 .containsExactly(new PressArticle("Talks resume", "", "", text, ""));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"<BR>", "/1"})
+    void nexisMayHaveTheCopyrightFirstAndTheHeadlineInAField(String separator) {
+        String source = String.join(separator, "Copyright 2031 Acme", "All Rights Reserved", "The Courier");
+        String article = "<!-- <DOCFULL> -->" + nexis("centre", "11 of 2 DOCUMENTS/1" + source + "/1March 4, 2031")
+                + nexis("left", "3LENGTH: ~9 words/3HEADLINE: ~Talks<BR>resume/3BODY: ~One.") + "<!-- </DOCFULL> -->";
+        assertThat(html(article + article)).containsExactly(TALKS + "One.", TALKS + "One.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+        <div class="article enArticle"><div id="hd">Talks resume</div><div>Envoys want peace</div><div>9 words</div>
+        <div>4 March 2031</div><div>The Courier</div><p class="articleParagraph">One.</p></div>""", """
+        <article><header><b class="DocPublicationName">The Courier</b><p class="titreArticleVisu">Talks resume</p>
+        <p>Envoys want peace</p></header><p>One.</p></article>"""})
+    void aSubheadingInHtmlIsKept(String article) {
+        assertThat(html(article)).singleElement().asString().contains("Talks resume", "Envoys want peace");
+    }
+
     private static String nexis(String alignment, String blocks) {
         return blocks.replaceAll(
                         "(\\d)([^/]*)/?", "<BR><DIV><P CLASS=" + alignment + "><SPAN CLASS=c$1>$2</SPAN></P></DIV>")
