@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.text.ArticleIds;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -100,13 +101,13 @@ public final class ArticleCleaner {
      */
     public CleanedArticle clean(Article article) {
         Article body = classifier.body(article);
-        boolean rescued = exempt.test(body, classifier.settings().title());
+        boolean rescued = exempt.test(article, classifier.settings().title());
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
         ArticleAnalysis analysis = own.analyze(body, wholeLines);
-        Predictions ofBody =
-                Predictions.of(analysis, body, rules, own.model().policy().dropLabel());
+        String dropLabel = own.model().policy().dropLabel();
+        Predictions ofBody = Predictions.of(analysis, body, rules, dropLabel);
         Predictions predictions = own.export(article)
-                .map(text -> text.predictions(ofBody, own.model(), !wholeLines))
+                .map(text -> new FieldRules(text, rules, dropLabel).applyTo(text.predictions(ofBody, own.model(), !wholeLines)))
                 .orElse(ofBody);
         return new CleanedArticle(article, own, analysis, predictions, keepAtLeast, rescued);
     }
@@ -175,7 +176,7 @@ public final class ArticleCleaner {
      */
     public ArticleCleaner keepIds(Collection<String> ids) {
         Set<String> copy = Set.copyOf(ids);
-        return keepArticlesIf(article -> copy.contains(article.id()));
+        return keepArticlesIf(article -> ArticleIds.selecting(article.id()).anyMatch(copy::contains));
     }
 
     /**

@@ -89,6 +89,13 @@ final class ExportedText {
         return bodyLines[line];
     }
 
+    /** Divides a line into its field or label, and its part of the body. Either may be empty. */
+    List<String> fieldAndBody(Paragraph line) {
+        int index = bodyLine(line.index());
+        int start = index < 0 ? line.end() : ranges.get(index).start();
+        return List.of(whole.text().substring(line.start(), start), whole.text().substring(start, line.end()));
+    }
+
     /** Returns the article's predictions. Only if they are {@code divided} is a label such as "Full text:" a segment. */
     List<Verdict> verdicts(List<Verdict> ofBody, Model model, boolean divided) {
         return merge(ofBody, model, divided, new Kind<>(verdict -> verdict, (old, moved) -> moved, field -> field));

@@ -176,7 +176,8 @@ public final class ParagraphClassifier {
 
     /**
      * Marks the body of an article in a database's text export. The model reads only the body. The rest of the article, such
-     * as its header and index fields, is always dropped. A model without a label to drop reads the whole article.
+     * as its header and index fields, is dropped unless a cleaner {@linkplain ArticleCleaner#keep keeps} a phrase in it.
+     * A model without a label to drop reads the whole article.
      *
      * @param article the article
      * @param body the paragraphs of its body, in order; a range may start after a label, such as {@code Full text:}

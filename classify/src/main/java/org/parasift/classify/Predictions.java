@@ -39,7 +39,7 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
                             || SentenceBoundaries.isTerminated(article.text(), range.end()));
         }
 
-        private Entry overridden(Phrase phrase, String dropLabel) {
+        Entry overridden(Phrase phrase, String dropLabel) {
             return new Entry(index, phrase.override(verdict, dropLabel), phrase.reason());
         }
     }
@@ -65,10 +65,10 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
         return entries;
     }
 
-    /** Returns the outcome. The fields of an export count only if there is nothing else. */
+    /** Returns the outcome. The fields of an export count only if a phrase keeps them, or there is nothing else. */
     Outcome outcome(double keepAtLeast) {
         List<Verdict> scored = segments.stream()
-                .filter(entry -> entry.index >= 0)
+                .filter(entry -> entry.index >= 0 || !entry.isDropped())
                 .map(Entry::verdict)
                 .toList();
         return scored.isEmpty() && !segments.isEmpty() ? Outcome.EMPTIED : Outcome.of(scored, keepAtLeast);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.internal.text.ArticleIds;
 import org.parasift.train.io.JsonObject;
 
 /** The exemptions. Immutable, and can be sent to Spark executors. */
@@ -48,14 +49,18 @@ public final class Rescue implements Serializable {
 
     /** Returns whether an id file lists a record's id. */
     public boolean lists(String id) {
-        return hasIds() && spellings(id).anyMatch(ids::contains);
+        return hasIds() && selectors(id).anyMatch(ids::contains);
     }
 
     /** Returns the listed ids that are not among those found in the input. */
     public Set<String> unmatched(Collection<String> found) {
         Set<String> missing = new LinkedHashSet<>(ids);
-        found.forEach(id -> spellings(id).forEach(missing::remove));
+        found.forEach(id -> selectors(id).forEach(missing::remove));
         return missing;
+    }
+
+    private static Stream<String> selectors(String id) {
+        return ArticleIds.selecting(id).flatMap(Rescue::spellings);
     }
 
     /** Returns the lines that list an id: the id itself, and the id in quotes as CSV, JSON and Python write it. */

@@ -1,0 +1,35 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.PhraseRules.Phrase;
+import org.parasift.classify.Predictions.Entry;
+
+/** Applies phrase rules to the parts of a text export that the model does not read: its fields and their labels. */
+record FieldRules(ExportedText export, PhraseRules rules, String dropLabel) {
+    /** Overrides the predictions for the whole article. A phrase in a label decides its whole line. */
+    Predictions applyTo(Predictions predictions) {
+        if (rules.isEmpty()) {
+            return predictions;
+        }
+        List<Entry> paragraphs = new ArrayList<>();
+        List<Entry> segments = new ArrayList<>();
+        for (List<Entry> own : predictions.segmentsByParagraph()) {
+            Entry line = predictions.paragraphs().get(paragraphs.size());
+            Optional<Entry> decided = phraseIn(line).map(phrase -> line.overridden(phrase, dropLabel));
+            paragraphs.add(decided.orElse(line));
+            segments.addAll(decided.map(List::of).orElse(own));
+        }
+        return new Predictions(paragraphs, segments);
+    }
+
+    private Optional<Phrase> phraseIn(Entry line) {
+        List<String> parts = export.fieldAndBody(line.verdict().paragraph());
+        if (parts.get(0).isEmpty()) {
+            return Optional.empty();
+        }
+        boolean keptByPhrase = !line.isDropped() && !line.rule().isEmpty();
+        return Optional.ofNullable(rules.winners(parts).get(0)).filter(phrase -> phrase.keep() || !keptByPhrase);
+    }
+}
