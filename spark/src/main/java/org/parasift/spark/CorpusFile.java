@@ -27,6 +27,7 @@ import org.apache.hadoop.util.functional.RemoteIterators;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.read.FolderFiles;
+import org.parasift.io.internal.read.RtfNames;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.Notices;
@@ -50,6 +51,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
      */
     static List<CorpusFile> find(List<String> names, Configuration configuration, Notices notices) throws IOException {
         List<CorpusFile> found = new ArrayList<>();
+        List<CorpusFile> rtf = new ArrayList<>();
         for (String name : names) {
             Path path = new Path(name);
             FileSystem system = path.getFileSystem(configuration);
@@ -62,11 +64,19 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             }
             for (FileStatus status : matching) {
                 if (status.isDirectory()) {
-                    addFolder(system, status.getPath(), folderName(status.getPath()), notices, found);
+                    List<CorpusFile> own = new ArrayList<>();
+                    addFolder(system, status.getPath(), folderName(status.getPath()), notices, own);
+                    own.stream().filter(file -> !RtfFiles.isRtf(file)).forEach(found::add);
+                    rtf.addAll(RtfFiles.select(own, system, notices));
                 } else {
                     found.add(of(status, folderName(status.getPath().getParent())));
                 }
             }
+        }
+        if (!rtf.isEmpty() && areParquet(found, configuration)) {
+            rtf.forEach(file -> FolderFiles.reportOtherType(file.name, notices));
+        } else {
+            found.addAll(rtf);
         }
         if (found.isEmpty()) {
             throw new InputException(
@@ -105,7 +115,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                 addFolder(system, status.getPath(), input, notices, found);
             } else if (status.getLen() == 0 && FolderFiles.isWord(name)) {
                 notices.skip("an empty Word file", "", name);
-            } else if (Documents.mayHoldRecords(status.getPath().getName())) {
+            } else if (Documents.mayHoldRecords(status.getPath().getName()) || RtfNames.isRtf(name, () -> system.open(status.getPath()))) {
                 found.add(of(status, input));
             } else {
                 FolderFiles.reportOtherType(name, notices);

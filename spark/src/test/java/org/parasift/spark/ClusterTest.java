@@ -165,6 +165,28 @@ class ClusterTest {
         assertThat(notices.skipped().values()).containsExactly(2L);
     }
 
+    @Test
+    void rtfFilesAreSelectedAsOnTheCommandLine() throws IOException {
+        String export = "{\\rtf1 1 of 1 DOCUMENTS|The Courier|March 4, 2031|Talks|LENGTH: 9 words|One.|".replace("|", "\\par ");
+        Files.writeString(folder.resolve("cut.rtf"), export);
+        Files.writeString(folder.resolve("nexis.DOC"), export + "}");
+        Files.writeString(folder.resolve("notes.rtf"), "{\\rtf1 My notes.}");
+        Files.writeString(folder.resolve("old.doc"), "Not RTF.");
+        assertThat(listed()).containsExactly("cut.rtf", "nexis.DOC", "notes.rtf");
+
+        Path story = Files.writeString(folder.resolve("story.txt"), "Text.");
+        assertThat(listed()).containsExactly("cut.rtf", "nexis.DOC", "story.txt");
+
+        Files.move(story, folder.resolve("table.parquet"));
+        assertThat(listed()).containsExactly("table.parquet");
+    }
+
+    private List<String> listed() throws IOException {
+        return CorpusFile.find(List.of(folder.toString()), new Configuration(), new Notices()).stream()
+                .map(file -> file.name().substring(file.folder().length()))
+                .toList();
+    }
+
     /** Local files under an object store's scheme. */
     public static final class LocalStore extends RawLocalFileSystem {
         @Override

@@ -29,6 +29,9 @@ final class RtfFile extends RtfListenerAdaptor {
     /** The name and value of the shape property that makes a shape a line. */
     private static final String LINE_SHAPE = "shapeType20";
 
+    /** The byte that TextEdit writes after an attachment, in any code page. */
+    private static final byte ATTACHMENT_PLACEHOLDER = (byte) 0xAC;
+
     private static final int MAX_DEPTH = 10_000;
     private static final int MAX_CAPTURED_LENGTH = 256;
 
@@ -52,27 +55,36 @@ final class RtfFile extends RtfListenerAdaptor {
     private boolean optional;
 
     private int fallbackLeft;
+    private boolean afterAttachment;
 
     /** The instruction of the current field, until its result shows some text. */
     private String instruction = "";
 
     private RtfFile(InputStream in, long largestRecord, Consumer<String> warnings) {
-        this.source = new RtfSource(in, largestRecord, this::ignoresText);
+        this.source = new RtfSource(in, largestRecord, this::ignoresText, this::skipAttachment);
         this.text = new WordText(largestRecord, warnings);
         this.largestRecord = largestRecord;
         this.warnings = warnings;
     }
 
-    /** Reads a file. Throws {@link IOException} if it is damaged or its text exceeds the limit. */
+    /** Reads a file. Throws {@link PartlyReadException} if it is damaged or its text exceeds the limit. */
     static List<WordParagraph> read(InputStream in, long largestRecord, Consumer<String> warnings) throws IOException {
         RtfFile file = new RtfFile(in, largestRecord, warnings);
         try {
-            new RawRtfParser().parse(file.source, file);
-            return file.text.finish();
+            return file.parse();
+        } catch (IOException e) {
+            throw new PartlyReadException(e, file.text.soFar());
+        }
+    }
+
+    private List<WordParagraph> parse() throws IOException {
+        try {
+            new RawRtfParser().parse(source, this);
+            return text.finish();
         } catch (EOFException e) {
-            throw new IOException("a truncated " + KIND + " (it ends in line " + file.source.line() + ")", e);
+            throw new IOException("a truncated " + KIND + " (it ends in line " + source.line() + ")", e);
         } catch (RuntimeException e) {
-            throw RowSource.damaged(KIND, "line " + file.source.line() + ": ", e);
+            throw RowSource.damaged(KIND, "line " + source.line() + ": ", e);
         }
     }
 
@@ -116,6 +128,11 @@ final class RtfFile extends RtfListenerAdaptor {
         return optional || group.destination == Destination.IGNORED || group.destination == Destination.CONTAINER;
     }
 
+    private void skipAttachment() {
+        group.destination = Destination.IGNORED;
+        group.attachment = true;
+    }
+
     private void ignoreIfOptional() {
         if (optional) {
             group.destination = Destination.IGNORED;
@@ -128,6 +145,10 @@ final class RtfFile extends RtfListenerAdaptor {
         atGroupStart = false;
         int skipped = Math.min(fallbackLeft, data.length);
         fallbackLeft -= skipped;
+        if (afterAttachment && data[0] == ATTACHMENT_PLACEHOLDER) {
+            skipped = Math.max(skipped, 1);
+        }
+        afterAttachment = false;
         if (!ignoresText()) {
             bytes.write(data, skipped, data.length - skipped);
         }
@@ -336,6 +357,7 @@ final class RtfFile extends RtfListenerAdaptor {
         atGroupStart = false;
         optional = false;
         fallbackLeft = 0;
+        afterAttachment = ended.attachment;
         if (ended.destination != group.destination) {
             endCapture(ended.destination);
         }

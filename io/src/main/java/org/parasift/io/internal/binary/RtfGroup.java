@@ -39,6 +39,7 @@ final class RtfGroup {
     // What this very group began, and has to end. These are not inherited.
     boolean field;
     boolean textBox;
+    boolean attachment;
     Optional<EquationPart> equationPart = Optional.empty();
 
     RtfGroup child() {

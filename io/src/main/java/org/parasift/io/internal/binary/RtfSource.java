@@ -13,6 +13,9 @@ import java.util.function.BooleanSupplier;
 final class RtfSource implements IRtfSource {
     private static final int BINARY_KEYWORD = '\\' << 24 | 'b' << 16 | 'i' << 8 | 'n';
 
+    /** Begins a picture or another attachment in TextEdit. The parser drops control words that it does not know. */
+    private static final String ATTACHMENT = "{\\NeXTGraphic";
+
     /** Bytes this far from a backslash cannot belong to a control word. */
     private static final int MAX_CONTROL_WORD = 64;
 
@@ -22,6 +25,7 @@ final class RtfSource implements IRtfSource {
     private final InputStream in;
     private final long largestRecord;
     private final BooleanSupplier ignoresText;
+    private final Runnable onAttachment;
     private final byte[] buffer = new byte[1 << 13];
     private int position;
     private int end;
@@ -30,15 +34,19 @@ final class RtfSource implements IRtfSource {
     /** The last four bytes, with zero for an escaped backslash. */
     private int recent;
 
+    /** How many characters of {@link #ATTACHMENT} the last bytes match. */
+    private int matched;
+
     private long sinceSyntax;
     private long unreleased;
     private long depth;
     private long line = 1;
 
-    RtfSource(InputStream in, long largestRecord, BooleanSupplier ignoresText) {
+    RtfSource(InputStream in, long largestRecord, BooleanSupplier ignoresText, Runnable onAttachment) {
         this.in = in;
         this.largestRecord = largestRecord;
         this.ignoresText = ignoresText;
+        this.onAttachment = onAttachment;
     }
 
     @Override
@@ -92,6 +100,7 @@ final class RtfSource implements IRtfSource {
         boolean escaped = (recent & 0xFF) == '\\';
         recent = recent << 8 | (escaped && next == '\\' ? 0 : next & 0xFF);
         sinceSyntax = isSyntax(next) ? 0 : sinceSyntax + 1;
+        trackAttachment(next, escaped);
         if (!escaped && next == '{') {
             depth++;
         } else if (!escaped && next == '}') {
@@ -101,6 +110,18 @@ final class RtfSource implements IRtfSource {
             depth--;
         }
         return next;
+    }
+
+    private void trackAttachment(int next, boolean escaped) {
+        if (next == '{') {
+            matched = escaped ? 0 : 1;
+        } else {
+            matched = next == ATTACHMENT.charAt(matched) ? matched + 1 : 0;
+        }
+        if (matched == ATTACHMENT.length()) {
+            matched = 0;
+            onAttachment.run();
+        }
     }
 
     private void skipBinary(int firstDigit) throws IOException {

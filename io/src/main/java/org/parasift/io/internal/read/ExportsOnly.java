@@ -8,13 +8,16 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.binary.PartlyReadException;
+import org.parasift.io.internal.press.PressExports;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 
 /**
  * Reads an RTF file that lies among the articles of a folder, if it is a press export. Any other may be a note or a
- * licence, so it is reported as skipped, even if it is damaged, and changes neither the records nor the exit code.
+ * licence, so it is reported as skipped, even if it is damaged, and changes neither the records nor the exit code. A
+ * damaged file that begins as an export does fails, because its articles are missing.
  */
 final class ExportsOnly extends DocumentReader {
     private final Opener opener;
@@ -39,10 +42,11 @@ final class ExportsOnly extends DocumentReader {
         started = true;
         try {
             return first();
-        } catch (IOException e) {
+        } catch (PartlyReadException e) {
+            if (PressExports.mayBeginExport(e.paragraphs())) {
+                throw e;
+            }
             skipUnreadable(IoMessages.of(name, e));
-        } catch (UncheckedIOException e) {
-            skipUnreadable(IoMessages.of(name, Objects.requireNonNull(e.getCause())));
         } catch (MalformedDataException e) {
             skipUnreadable(String.valueOf(InvalidInputException.in(name, e).getMessage()));
         } catch (InvalidInputException e) {

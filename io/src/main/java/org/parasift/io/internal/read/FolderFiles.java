@@ -13,11 +13,13 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
@@ -48,7 +50,6 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
             Pattern.compile("(README|LICEN[CS]E|NOTICE|COPYING|COPYRIGHT|AUTHORS"
                     + "|CONTRIBUT(ING|ORS)|CHANGE(S|LOG)|INSTALL|SECURITY|CODE_OF_CONDUCT|MANIFEST|LABELS)(\\.md)?");
 
-    private static final Pattern RTF = Pattern.compile("(?i)\\.rtf(\\.(gz|zst|xz|br))?$");
     private static final Pattern SUFFIX = Pattern.compile("\\.(?![0-9]+$)[A-Za-z0-9~]{1,8}$");
 
     private final Path folder;
@@ -104,10 +105,10 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         found.loops.stream()
                 .sorted()
                 .forEach(link -> notices.add("a link to an enclosing folder, skipped", link.toString()));
-        boolean mixed = found.files.stream().anyMatch(file -> !isRtf(name(file)));
+        boolean mixed = found.files.stream().anyMatch(file -> RtfNames.isOtherFormat(name(file)));
         return found.files.stream()
                 .map(Path::toString)
-                .sorted()
+                .sorted(found.readingOrder())
                 .map(file -> new Entry(file, found.between(file), condition(file, mixed)))
                 .toList();
     }
@@ -119,11 +120,23 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                 .toList();
     }
 
+    /**
+     * Sorts by name, but puts {@code .doc} files and their results last. The first record determines the order of a table's
+     * columns, which must stay as it was in the releases that skipped these files.
+     */
+    private Comparator<String> readingOrder() {
+        Set<String> docs = files.stream().map(Path::toString).filter(RtfNames::hasDocSuffix).collect(Collectors.toSet());
+        Comparator<String> byName = Comparator.naturalOrder();
+        Comparator<String> docsLast = Comparator.comparing(file -> docs.contains(RtfNames.docSource(file)));
+        return docs.isEmpty() ? byName : docsLast.thenComparing(byName);
+    }
+
     private static Condition condition(String file, boolean besideOtherFormats) {
-        if (besideOtherFormats && isRtf(file)) {
+        boolean isRtf = RtfNames.hasRtfSuffix(file) || RtfNames.hasDocSuffix(file);
+        if (besideOtherFormats && isRtf) {
             return Condition.PRESS_EXPORT;
         }
-        return isWord(file) ? Condition.NOT_EMPTY : Condition.NONE;
+        return isRtf || isWord(file) ? Condition.NOT_EMPTY : Condition.NONE;
     }
 
     private static String advice(String skipped) {
@@ -134,11 +147,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
 
     /** Returns whether a name is that of a Word or RTF file. */
     public static boolean isWord(String name) {
-        return isRtf(name) || Format.of(name).equals(Optional.of(Format.DOCX));
-    }
-
-    private static boolean isRtf(String name) {
-        return RTF.matcher(name).find();
+        return RtfNames.hasRtfSuffix(name) || Format.of(name).equals(Optional.of(Format.DOCX));
     }
 
     /** Reports a file that was skipped because of its suffix, or because it is a pipe or device. */
@@ -229,7 +238,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                 || (readable && isOfficeLock(name(file), attributes.size(), () -> Files.newInputStream(file)))) {
             ignore(file);
         } else {
-            (readable && isWanted(name(file)) ? files : others).add(file);
+            (readable && isWanted(file) ? files : others).add(file);
         }
         return FileVisitResult.CONTINUE;
     }
@@ -244,8 +253,10 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return String.valueOf(entry.getFileName());
     }
 
-    private boolean isWanted(String name) {
-        Optional<Format> format = isRtf(name) ? Optional.of(Format.DOCX) : Format.of(name);
+    private boolean isWanted(Path file) {
+        String name = name(file);
+        boolean isRtf = RtfNames.isRtf(name, () -> Files.newInputStream(file));
+        Optional<Format> format = isRtf ? Optional.of(Format.DOCX) : Format.of(name);
         if (format.isEmpty()) {
             return hasNoSuffix(name);
         }
