@@ -107,7 +107,8 @@ public final class ArticleCleaner {
         String dropLabel = own.model().policy().dropLabel();
         Predictions ofBody = Predictions.of(analysis, body, rules, dropLabel);
         Predictions predictions = own.export(article)
-                .map(text -> new FieldRules(text, rules, dropLabel).applyTo(text.predictions(ofBody, own.model(), !wholeLines)))
+                .map(text -> new FieldRules(text, rules, dropLabel)
+                        .applyTo(text.predictions(ofBody, own.model(), !wholeLines)))
                 .orElse(ofBody);
         return new CleanedArticle(article, own, analysis, predictions, keepAtLeast, rescued);
     }

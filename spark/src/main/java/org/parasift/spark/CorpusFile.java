@@ -115,7 +115,8 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                 addFolder(system, status.getPath(), input, notices, found);
             } else if (status.getLen() == 0 && FolderFiles.isWord(name)) {
                 notices.skip("an empty Word file", "", name);
-            } else if (Documents.mayHoldRecords(status.getPath().getName()) || RtfNames.isRtf(name, () -> system.open(status.getPath()))) {
+            } else if (Documents.mayHoldRecords(status.getPath().getName())
+                    || RtfNames.isRtf(name, () -> system.open(status.getPath()))) {
                 found.add(of(status, input));
             } else {
                 FolderFiles.reportOtherType(name, notices);

@@ -31,7 +31,8 @@ final class RtfFiles {
 
     private static boolean isExport(CorpusFile file, FileSystem system, Notices notices) {
         FolderFiles.Entry entry = new FolderFiles.Entry(file.name(), "", FolderFiles.Condition.PRESS_EXPORT);
-        try (DocumentReader reader = DocumentReaders.open(system.open(CorpusFile.path(file.name())), entry, ReadOptions.DEFAULT, "", false)) {
+        try (DocumentReader reader = DocumentReaders.open(
+                system.open(CorpusFile.path(file.name())), entry, ReadOptions.DEFAULT, "", false)) {
             if (reader.next() != null) {
                 return true;
             }

@@ -167,7 +167,8 @@ class ClusterTest {
 
     @Test
     void rtfFilesAreSelectedAsOnTheCommandLine() throws IOException {
-        String export = "{\\rtf1 1 of 1 DOCUMENTS|The Courier|March 4, 2031|Talks|LENGTH: 9 words|One.|".replace("|", "\\par ");
+        String export =
+                "{\\rtf1 1 of 1 DOCUMENTS|The Courier|March 4, 2031|Talks|LENGTH: 9 words|One.|".replace("|", "\\par ");
         Files.writeString(folder.resolve("cut.rtf"), export);
         Files.writeString(folder.resolve("nexis.DOC"), export + "}");
         Files.writeString(folder.resolve("notes.rtf"), "{\\rtf1 My notes.}");

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /** Keeps stored lists of ids valid for files that an earlier release read whole, and that are now split as press exports. */
 public final class ArticleIds {
     /** The id of a whole Word file has its suffix, and that of a page does not. Neither has the folder. */
-    private static final Pattern EXPORTED = Pattern.compile("(?is)(?:(?<word>.+\\.doc[xm])|(?<page>.+)\\.m?html?):\\d++");
+    private static final Pattern EXPORTED =
+            Pattern.compile("(?is)(?:(?<word>.+\\.doc[xm])|(?<page>.+)\\.m?html?):\\d++");
 
     private ArticleIds() {}
 

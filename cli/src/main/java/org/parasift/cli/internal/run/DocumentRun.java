@@ -22,6 +22,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.Layout;
+import org.parasift.io.internal.write.ExportHeadings;
 import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
@@ -54,6 +55,9 @@ public final class DocumentRun {
     /** A processed record. The document is the one that was read, or its failure. */
     private record Done<R>(Document read, Document document, R record) {}
 
+    /** Ends the landmark once a press export has been read. Change it when their articles are written in another form. */
+    private static final String EXPORT_FORM = " exports 1";
+
     private final Console console;
     private final InputOptions input;
     private final Rescue rescue;
@@ -67,6 +71,7 @@ public final class DocumentRun {
     private long records;
     private long failed;
     private boolean replacesInput;
+    private boolean hasExport;
 
     /** The position of the last readable record and the hash of its id. */
     private String landmark = "";
@@ -185,14 +190,20 @@ public final class DocumentRun {
         }
         failed = files.failed();
         console.counts().failedBefore(failed);
-        boolean aligned = files.landmark().isEmpty();
+        String expected = files.landmark().replace(EXPORT_FORM, "");
+        boolean aligned = expected.isEmpty();
         for (long i = 0; i < files.records() && documents.hasNext(); i++) {
             Document document = documents.next();
             count(document);
-            aligned |= landmark.equals(files.landmark());
+            hasExport |= ExportHeadings.isExported(document);
+            aligned |= landmark.equals(expected);
             if (!sink.ignores(document)) {
                 sink.skip(document);
             }
+        }
+        if (hasExport && !files.landmark().endsWith(EXPORT_FORM)) {
+            throw new IOException("cannot resume, because another release began the run, and wrote the articles of"
+                    + " press exports in another form (omit --resume to start again)");
         }
         // Another record limit can split the input differently, and skipping by count would then lose or repeat
         // records.
@@ -250,7 +261,8 @@ public final class DocumentRun {
             sink.write(done.document(), done.record());
         }
         if (files != null) {
-            files.done(records, failed, landmark);
+            hasExport |= ExportHeadings.isExported(done.read());
+            files.done(records, failed, hasExport ? landmark + EXPORT_FORM : landmark);
         }
         if (progress.isDue()) {
             progress.show(documents.share(), () -> console.counts() + ", " + progress.rate(records - before));

@@ -114,7 +114,7 @@ class PressExportTest {
         Path export = DOWNLOADS.resolve("ProQuestDocuments.txt");
         assertThat(succeed("clean", export, "--removed", log, "--any-topic", "--drop-threshold", "1")
                         .out())
-                .startsWith("Diplomats said")
+                .startsWith("Ceasefire talks open in Geneva\n\nDiplomats said")
                 .doesNotContain("Full text", "Publication", "ProQuest", "_");
         assertThat(log).content().contains("\"reason\": \"field of a press export\", \"text\": \"Full text: \"");
     }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.node.Heading;
 import org.commonmark.renderer.markdown.MarkdownRenderer;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.text.Article;
@@ -37,6 +38,14 @@ public final class Outline {
      */
     public String toMarkdown(CleanedArticle result, String address) {
         return toMarkdown(result.original().text(), result.removedOffsets(), address);
+    }
+
+    /** Writes a line of plain text as a top-level heading, without a line end. */
+    public static String heading(String title) {
+        Heading heading = new Heading();
+        heading.setLevel(1);
+        Escapes.addText(heading, title, Escapes.Place.HEADING);
+        return RENDERER.render(heading).strip();
     }
 
     /** Writes a text without the characters at some of its offsets. */

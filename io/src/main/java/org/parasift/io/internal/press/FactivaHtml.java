@@ -75,7 +75,8 @@ final class FactivaHtml {
         int start = ExportLines.find(blocks, header, FactivaHtml::isBody);
         List<String> lines =
                 blocks.subList(header, start).stream().map(Element::text).toList();
-        Citation citation = FactivaHeader.below(title(article) + " " + subheading(blocks.subList(header, start)), lines);
+        Citation citation =
+                FactivaHeader.below(title(article) + " " + subheading(blocks.subList(header, start)), lines);
         if (start == blocks.size()) {
             return citation.withText("");
         }

@@ -112,8 +112,7 @@ final class FactivaLayout {
         List<String> texts = ExportLine.texts(lines);
         int source = FactivaHeader.sourceIndex(texts, date);
         boolean hasSource = source < texts.size() && FactivaHeader.isSource(texts.get(source));
-        Citation citation = new Citation(
-                title, hasSource ? texts.get(source) : "", texts.get(date));
+        Citation citation = new Citation(title, hasSource ? texts.get(source) : "", texts.get(date));
 
         int start = headerEnd(lines, date, hasSource ? source + 1 : source);
         List<ExportLine> body = withoutClosingFields(lines.subList(start, lines.size()), citation.source());

@@ -52,7 +52,9 @@ final class NexisHeader {
         int end = ExportLines.find(masthead, source, NexisHeader::isBelowSource);
         for (int i = source; i < end - 1; i++) {
             ExportLine line = lines.get(i);
-            boolean wrapped = i == source && line.continues(lines.get(i - 1)) && !lines.get(i - 1).text().endsWith(".");
+            boolean wrapped = i == source
+                    && line.continues(lines.get(i - 1))
+                    && !lines.get(i - 1).text().endsWith(".");
             if (isCredit(line) || (wrapped && !line.formatting().continued())) {
                 source = i + 1;
             }
@@ -157,9 +159,7 @@ final class NexisHeader {
 
     private int wrappedEnd(int start) {
         int end = start + 1;
-        while (end < lines.size()
-                && lines.get(end).continues(lines.get(end - 1))
-                && !isLabelled(lines.get(end))) {
+        while (end < lines.size() && lines.get(end).continues(lines.get(end - 1)) && !isLabelled(lines.get(end))) {
             end++;
         }
         return end;

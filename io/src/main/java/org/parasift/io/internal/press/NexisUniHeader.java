@@ -138,7 +138,10 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
 
     /** A cover page ends with fields such as the search terms. A first line with a colon is a headline. */
     private static int belowCover(List<ExportLine> lines, int first, int headline) {
-        int field = last(Math.max(1, first), headline, i -> ExportLines.isField(lines.get(i).text()));
+        int field = last(
+                Math.max(1, first),
+                headline,
+                i -> ExportLines.isField(lines.get(i).text()));
         return field < 0 ? first : headline;
     }
 

@@ -123,6 +123,13 @@ public final class PressExports {
         return List.copyOf(story.values());
     }
 
+    /** Returns the first lines of a text that spell a title, or none. */
+    public static List<Paragraph> headlineIn(String text, String title) {
+        return HeadlineLines.find(title, ExportLine.inText(text)).stream()
+                .map(ExportLine::range)
+                .toList();
+    }
+
     /** Converts the HTML in the body of an article from {@link #inText}. Converting all of it would join its fields. */
     public static String withoutHtml(String article) {
         List<Paragraph> body = article.indexOf('<') < 0 ? List.of() : bodyIn(article);

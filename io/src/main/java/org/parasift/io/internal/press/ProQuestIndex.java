@@ -84,14 +84,17 @@ final class ProQuestIndex {
 
     /** Returns whether the field for the title starts with a text. */
     static boolean listsTitle(List<ExportLine> lines, String text) {
-        return lines.stream().anyMatch(line -> line.startsWith(TITLE) && startsWith(line.value().text(), text));
+        return lines.stream()
+                .anyMatch(line ->
+                        line.startsWith(TITLE) && startsWith(line.value().text(), text));
     }
 
     /** The field may spell the subheading differently, and only the first line of a wrapped headline may be known. */
     private static boolean repeats(List<ExportLine> field, String title) {
         String headline = ExportLines.oneLine(title);
         String value = value(field);
-        if (field.get(0).startsWith(TITLE) && startsWith(value, SUBHEADING.matcher(headline).replaceFirst(""))) {
+        if (field.get(0).startsWith(TITLE)
+                && startsWith(value, SUBHEADING.matcher(headline).replaceFirst(""))) {
             return true;
         }
         return !headline.isEmpty() && (field.size() > 1 ? value.startsWith(headline) : value.equals(headline));

@@ -2,8 +2,6 @@ package org.parasift.io.internal.read;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.InvalidInputException;

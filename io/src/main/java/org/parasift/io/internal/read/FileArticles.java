@@ -165,14 +165,16 @@ final class FileArticles extends DocumentReader {
         int number = documents.size() + 1;
         String id = folder + InputFiles.fileName(name) + ":" + number;
         Document.Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
-        if (options.markdown() && !article.html().isEmpty()) {
+        if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
         }
         String where = InputFiles.shown(name) + ": article " + number;
+        // A failed record would lose the headline of an article that has nothing else.
+        String text = article.text().isBlank() ? article.title() + "\n" : article.text();
         documents.add(
                 options.emptyRows() && article.text().isBlank()
                         ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)
-                        : Document.of(id, article.text(), options.whole(), where, origin));
+                        : Document.of(id, text, options.whole(), where, origin));
     }
 
     private void readText(byte[] bytes) {

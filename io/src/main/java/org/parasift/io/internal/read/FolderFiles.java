@@ -125,7 +125,10 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
      * columns, which must stay as it was in the releases that skipped these files.
      */
     private Comparator<String> readingOrder() {
-        Set<String> docs = files.stream().map(Path::toString).filter(RtfNames::hasDocSuffix).collect(Collectors.toSet());
+        Set<String> docs = files.stream()
+                .map(Path::toString)
+                .filter(RtfNames::hasDocSuffix)
+                .collect(Collectors.toSet());
         Comparator<String> byName = Comparator.naturalOrder();
         Comparator<String> docsLast = Comparator.comparing(file -> docs.contains(RtfNames.docSource(file)));
         return docs.isEmpty() ? byName : docsLast.thenComparing(byName);

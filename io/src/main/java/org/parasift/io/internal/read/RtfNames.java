@@ -34,7 +34,8 @@ public final class RtfNames {
 
     /** Returns whether a file that a folder's listing has accepted is neither RTF nor the result of an RTF file. */
     public static boolean isOtherFormat(String name) {
-        return !RTF_OR_RESULT.matcher(name).find() && !DOC_OR_RESULT.matcher(name).find();
+        return !RTF_OR_RESULT.matcher(name).find()
+                && !DOC_OR_RESULT.matcher(name).find();
     }
 
     /** Returns the name of the {@code .doc} file from which a result was written, or else the name itself. */

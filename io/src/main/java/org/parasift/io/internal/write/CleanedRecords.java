@@ -85,10 +85,14 @@ public final class CleanedRecords {
                     rest, text.origin().markup().map(WebPage::metadata).orElse(PageMetadata.NONE));
         }
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
-        String plain = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest + (lineEnded ? "" : "\n");
-        return new Entry(
-                json ? JsonRecords.cleaned(text, rest, result, duplicateOf) : plain,
-                options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");
+        String mark = text.origin().byteOrderMark() ? "\uFEFF" : "";
+        String heading = json ? "" : ExportHeadings.aboveCleaned(text, result);
+        String plain = mark + heading + rest + (lineEnded ? "" : "\n");
+        String log = options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "";
+        if (options.logged && !heading.isEmpty()) {
+            log = RemovedRecord.withHeading(log, mark.length(), mark.length() + heading.length());
+        }
+        return new Entry(json ? JsonRecords.cleaned(text, rest, result, duplicateOf) : plain, log);
     }
 
     /** Formats a record that could not be read. Table rows are passed through, and any other record gets a row too. */

@@ -61,7 +61,7 @@ public final class OriginalRecords {
         if (!selected) {
             return "";
         }
-        String plain = text.article().text();
+        String plain = ExportHeadings.aboveOriginal(text) + text.article().text();
         return format != OutputFormat.TEXT ? JsonRecords.original(text) : plain.endsWith("\n") ? plain : plain + "\n";
     }
 

@@ -15,8 +15,9 @@ final class OriginalText {
     private OriginalText() {}
 
     /** Rebuilds a text. Throws {@link MalformedDataException} if the cleaned text does not match the log. */
-    static String of(JsonNode record, String kept) {
-        requireLength(kept, record.path("kept").asInt());
+    static String of(JsonNode record, String cleaned) {
+        requireLength(cleaned, record.path("kept").asInt());
+        String kept = withoutHeading(record, cleaned);
         int length = record.path("original").asInt();
         StringBuilder original = new StringBuilder(Math.max(16, length));
         int at = 0;
@@ -35,6 +36,15 @@ final class OriginalText {
                     0, "an original of " + original.length() + " instead of " + length + " chars");
         }
         return original.toString();
+    }
+
+    private static String withoutHeading(JsonNode record, String cleaned) {
+        int start = record.path("heading").path(0).asInt();
+        int end = record.path("heading").path(1).asInt();
+        if (start < 0 || end < start || end > cleaned.length()) {
+            throw new MalformedDataException(0, "a heading that does not fit the text");
+        }
+        return cleaned.substring(0, start) + cleaned.substring(end);
     }
 
     /** Throws {@link MalformedDataException} unless a cleaned text has the length that was logged. */

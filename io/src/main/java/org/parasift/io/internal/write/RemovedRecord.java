@@ -31,6 +31,8 @@ import org.parasift.train.io.TableRow;
  * be processed has {@code "status": "error"} and, if it was a line, its bytes in Base64 as {@code source}. A record that was left
  * out of the output has {@code omitted} and {@code source}.
  *
+ * <p>For text output, {@code heading} locates the title that was inserted above an article of a press export.
+ *
  * <p>For table output, {@code written} is the length of the record's output. {@code cell} and {@code separator} locate the
  * text in it, and {@code results} the added columns; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
  * replaced {@code parasift} field. {@code incomplete} marks a {@code source} that lacks an oversized row.
@@ -89,6 +91,12 @@ public final class RemovedRecord {
     static String withSource(String line, byte[] original) {
         String others = line.replaceFirst(", ?\"source\": ?\"[^\"]*\"", "");
         return with(others, new JsonWriter().put("source", Base64.getEncoder().encodeToString(original)));
+    }
+
+    /** Adds the range of the cleaned text that {@link ExportHeadings} inserted to a log line. */
+    static String withHeading(String line, int start, int end) {
+        return with(
+                line, new JsonWriter().putJson("heading", List.of(start, end).toString()));
     }
 
     /** Adds the checksums of a cleaned file and its original to a log line. */

@@ -1,0 +1,142 @@
+package org.parasift.cli.command.cleaning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.cli.Run;
+
+/** Tests what becomes of the headlines and fields of press exports. */
+class ExportHeadlineTest {
+    private static final Path FACTIVA =
+            Run.PROJECT.resolve("docs/examples/downloads/Factiva.html").toAbsolutePath();
+    private static final String TALKS =
+            "Envoys of both governments met in Geneva on Monday to discuss a ceasefire at the border.";
+    private static final String MATCH = """
+            The striker scored twice in the second half as Rovers beat United 3-1 in the cup final on Saturday.
+            The coach praised his goalkeeper, who saved a penalty, and said the team can now win the league.
+            Rovers play their last match of the football season at home, where they are unbeaten in ten games.""";
+    private static final String EXPORT =
+            article("Talks resume", TALKS, "DIPLOMACY") + article("Rovers win", MATCH, "SOCCER");
+
+    @TempDir
+    Path root;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.txt", "a.rtf", "a.DOC"})
+    void plainTextHasTheHeadlinesOfTheKeptArticles(String name) throws IOException {
+        Path file = export(name);
+        assertThat(out("clean", file)).startsWith("Talks resume\n\n" + TALKS).doesNotContain("Rovers");
+        assertThat(out("clean", file, "--to", "csv")).containsOnlyOnce("Talks resume");
+    }
+
+    @Test
+    void filesAndRejectsHaveHeadlines() throws IOException {
+        out("clean", export("a.rtf"), "--out-dir", root.resolve("out"), "--rejects", root.resolve("rejects.txt"));
+        assertThat(root.resolve("out/a.rtf_1.txt")).content().startsWith("Talks resume\n");
+        assertThat(root.resolve("rejects.txt")).content().startsWith("Rovers win\n");
+    }
+
+    @Test
+    void markdownHasAnEscapedHeading() throws IOException {
+        String page = Files.readString(FACTIVA).replace("Border talks resume", "*Talks* resume");
+        assertThat(out("clean", Files.writeString(root.resolve("a.html"), page), "--markdown"))
+                .startsWith("# \\*Talks\\* resume\n\n");
+    }
+
+    @Test
+    void anArticleWithoutABodyKeepsItsHeadline() throws IOException {
+        Path file = Files.writeString(root.resolve("a.rtf"), rtf(EXPORT.replace(TALKS, "")));
+        assertThat(out("clean", file, "--any-topic")).containsOnlyOnce("Talks resume");
+    }
+
+    @Test
+    void restoringTakesTheHeadingsOutAgain() throws IOException {
+        String export = "\uFEFF" + EXPORT.replace("\n", "\r\n");
+        Path cleaned = root.resolve("clean.txt");
+        Path log = root.resolve("log.jsonl");
+        out("clean", Files.writeString(root.resolve("a.txt"), export), "-o", cleaned, "--removed", log, "--any-topic");
+        assertThat(cleaned).content().startsWith("\uFEFFTalks resume\r\n");
+        assertThat(out("restore", cleaned, "--removed", log)).isEqualTo(export);
+    }
+
+    @Test
+    void phrasesApplyToHeadlinesFieldsAndLabels() throws IOException {
+        Path file = export("a.txt");
+        assertThat(out("clean", file, "--keep", "talks resume", "--keep", "rovers win", "--keep", "diplomacy"))
+                .containsOnlyOnce("Talks resume")
+                .contains("Rovers win", "SUBJECT: DIPLOMACY")
+                .doesNotContain("striker");
+        assertThat(out("clean", file, "--drop", "talks resume")).startsWith(TALKS);
+        assertThat(out("clean", file, "--drop", "body")).doesNotContain(TALKS);
+        assertThat(out("clean", file, "--drop", "body", "--keep", "envoys")).contains(TALKS);
+        assertThat(out("clean", file, "--keep-articles-with", "soccer"))
+                .contains("striker")
+                .doesNotContain("SOCCER");
+    }
+
+    @Test
+    void theIdOfAWholeFileSelectsItsArticles() throws IOException {
+        export("in/may/a.DOCX");
+        Files.copy(FACTIVA, root.resolve("in/Factiva.html"));
+        Path ids = Files.writeString(root.resolve("ids.txt"), "\"a.DOCX\"\nFactiva\n");
+        Run run =
+                Run.in(root, "", "clean", root.resolve("in"), "--keep-ids", ids).succeeded();
+        assertThat(run.out()).contains("striker");
+        assertThat(run.err()).doesNotContain("matched no record");
+    }
+
+    @Test
+    void onlyARunThatWroteTheSameFormIsResumed() throws IOException {
+        Path folder = root.resolve("in");
+        export("in/a.txt");
+        Files.createFile(folder.resolve("blank.txt"));
+        export("in/c.txt");
+        Path table = root.resolve("clean.csv");
+        String[] clean = {"clean", folder.toString(), "-o", table.toString(), "--resume"};
+        Run.interruptAtMessage(root, "blank.txt", clean);
+        Path checkpoint = root.resolve("clean.csv.resume");
+        String own = Files.readString(checkpoint);
+
+        Files.writeString(checkpoint, own.replace(" exports 1", ""));
+        assertThat(Run.in(root, "", (Object[]) clean).err()).contains("another release", "omit --resume");
+        assertThat(table).doesNotExist();
+
+        Files.writeString(checkpoint, own);
+        Run.in(root, "", (Object[]) clean);
+        assertThat(table)
+                .hasContent(Run.in(root, "", "clean", folder, "--to", "csv").out());
+    }
+
+    private Path export(String name) throws IOException {
+        Path file = root.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        return Files.writeString(file, name.endsWith(".txt") ? EXPORT : rtf(EXPORT));
+    }
+
+    private static String article(String headline, String body, String subject) {
+        return String.join(
+                "\n\n",
+                "1 of 2 DOCUMENTS",
+                "The Courier",
+                "March 4, 2031",
+                headline,
+                "LENGTH: 9 words",
+                "BODY: " + body,
+                "SUBJECT: " + subject,
+                "LOAD-DATE: March 9, 2031\n");
+    }
+
+    private static String rtf(String text) {
+        return "{\\rtf1 " + text.replace("\n", "\\par ") + "}";
+    }
+
+    private String out(Object... arguments) {
+        return Run.in(root, "", arguments).succeeded().out();
+    }
+}
