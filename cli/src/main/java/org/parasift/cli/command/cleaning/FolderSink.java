@@ -16,8 +16,10 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
+import org.parasift.io.internal.write.ExportHeadings;
 import org.parasift.io.internal.write.Restorer;
 import org.parasift.train.io.Notices;
 
@@ -37,6 +39,9 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private final Notices unreplaced = new Notices();
 
     private String lastUnreplaced = "";
+
+    /** The files that were written without their article's headline. */
+    private final Notices untitled = new Notices();
 
     /** The number of skipped articles that already had a file. */
     private long stale;
@@ -62,6 +67,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     int fill(Console console) throws IOException {
         int exitCode = run.run(this::clean, this);
         unreplaced.lines().forEach(console::complain);
+        untitled.lines().forEach(console::complain);
         if (stale > 0) {
             console.complain(target.path() + " already had " + Figures.count(stale, "file")
                     + " of skipped articles; none was deleted");
@@ -130,6 +136,9 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
                 return fail(name, OTHER_RESULT);
             }
             noteUnreplaced(name, text.origin().file());
+            if (options.format() == OutputFormat.TEXT && ExportHeadings.isOmittedInFile(text)) {
+                untitled.add("the headline of a Word export is left out (use --to jsonl or -o FILE)", name.path());
+            }
         }
         return entry.log();
     }

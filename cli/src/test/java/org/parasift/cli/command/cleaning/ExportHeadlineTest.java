@@ -43,6 +43,13 @@ class ExportHeadlineTest {
     }
 
     @Test
+    void theFilesOfAWordExportHaveOnlyTheBodyWithAWarning() throws IOException {
+        Run run = Run.in(root, "", "clean", export("a.docx"), "--out-dir", root.resolve("out"));
+        assertThat(run.err()).contains("headline of a Word export is left out");
+        assertThat(root.resolve("out/a.docx_1.txt")).content().startsWith(TALKS);
+    }
+
+    @Test
     void markdownHasAnEscapedHeading() throws IOException {
         String page = Files.readString(FACTIVA).replace("Border talks resume", "*Talks* resume");
         assertThat(out("clean", Files.writeString(root.resolve("a.html"), page), "--markdown"))

@@ -86,7 +86,8 @@ public final class CleanedRecords {
         }
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String mark = text.origin().byteOrderMark() ? "\uFEFF" : "";
-        String heading = json ? "" : ExportHeadings.aboveCleaned(text, result);
+        boolean bodyOnly = json || (!file.isEmpty() && ExportHeadings.isOmittedInFile(text));
+        String heading = bodyOnly ? "" : ExportHeadings.aboveCleaned(text, result);
         String plain = mark + heading + rest + (lineEnded ? "" : "\n");
         String log = options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "";
         if (options.logged && !heading.isEmpty()) {

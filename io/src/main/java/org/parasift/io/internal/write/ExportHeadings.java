@@ -22,6 +22,12 @@ public final class ExportHeadings {
                 && text.origin().rows().get(0).header().names().equals(PressArticle.COLUMNS);
     }
 
+    /** Returns whether an article's own text file has no title. Those of a Word export keep their released content. */
+    public static boolean isOmittedInFile(Document.Text text) {
+        return isExported(text)
+                && Format.of(text.origin().file()).filter(Format.DOCX::equals).isPresent();
+    }
+
     /** Returns what precedes a cleaned text. It is empty if the text has its headline, or the user has excluded it. */
     static String aboveCleaned(Document.Text text, CleanedArticle result) {
         if (!isExported(text) || result.isDroppedByTopicFilter() || isDroppedByPhrase(text, result)) {
