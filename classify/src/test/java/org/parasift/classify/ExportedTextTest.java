@@ -54,11 +54,13 @@ class ExportedTextTest {
     }
 
     @Test
-    void phrasesMatchOnlyTheBody() {
-        ArticleCleaner cleaner = ArticleCleaner.of(KEEPING).keep("football").drop("full text", "prisoners");
-        assertThat(cleaner.clean(EXPORT).text()).isEqualTo(FIRST + "\n");
+    void phrasesAlsoMatchFieldsAndLabels() {
+        ArticleCleaner cleaner = ArticleCleaner.of(KEEPING).keep("talks").drop("full text");
+        CleanedArticle result = cleaner.clean(EXPORT);
+        assertThat(result.text()).isEqualTo("Talks resume\n\n" + SECOND + "\n");
+        assertThat(result.rule(0)).hasValue("phrase: talks");
         assertThat(cleaner.keepArticlesWith("football").clean(EXPORT).isRescued())
-                .isFalse();
+                .isTrue();
     }
 
     @Test

@@ -40,6 +40,10 @@ import scala.reflect.ClassTag;
 /** Conditions of real clusters, simulated on this machine. */
 @Tag("slow")
 class ClusterTest {
+    /** An RTF export without its closing brace. */
+    private static final String CUT_EXPORT =
+            "{\\rtf1 1 of 1 DOCUMENTS|The Courier|March 4, 2031|Talks|LENGTH: 9 words|One.|".replace("|", "\\par ");
+
     @TempDir
     Path folder;
 
@@ -167,10 +171,8 @@ class ClusterTest {
 
     @Test
     void rtfFilesAreSelectedAsOnTheCommandLine() throws IOException {
-        String export =
-                "{\\rtf1 1 of 1 DOCUMENTS|The Courier|March 4, 2031|Talks|LENGTH: 9 words|One.|".replace("|", "\\par ");
-        Files.writeString(folder.resolve("cut.rtf"), export);
-        Files.writeString(folder.resolve("nexis.DOC"), export + "}");
+        Files.writeString(folder.resolve("cut.rtf"), CUT_EXPORT);
+        Files.writeString(folder.resolve("nexis.DOC"), CUT_EXPORT + "}");
         Files.writeString(folder.resolve("notes.rtf"), "{\\rtf1 My notes.}");
         Files.writeString(folder.resolve("old.doc"), "Not RTF.");
         assertThat(listed()).containsExactly("cut.rtf", "nexis.DOC", "notes.rtf");
@@ -180,6 +182,20 @@ class ClusterTest {
 
         Files.move(story, folder.resolve("table.parquet"));
         assertThat(listed()).containsExactly("table.parquet");
+    }
+
+    @Test
+    void anRtfExportInAFolderGivesRowsWithTitles() throws IOException {
+        Path in = Files.createDirectory(folder.resolve("in"));
+        Files.writeString(in.resolve("nexis.DOC"), CUT_EXPORT + "}");
+        Files.writeString(in.resolve("story.txt"), "Text.");
+        Local.Run run = Local.spark(in, folder.resolve("out"), "--to", "jsonl");
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(Local.lines(folder.resolve("out")))
+                .hasSize(2)
+                .first()
+                .asString()
+                .contains("nexis.DOC:1", "\"Talks\"");
     }
 
     private List<String> listed() throws IOException {
