@@ -38,7 +38,8 @@ public final class ComparisonText {
                 Figures.score(loss.keptAfter()),
                 Figures.signed(loss.keptAfter() - loss.keptBefore()),
                 "-")));
-        table.add(row("average precision", comparison.averagePrecision(), comparison.units()));
+        String ranking = comparison.f1Name().startsWith("macro") ? "macro average precision" : "average precision";
+        table.add(row(ranking, comparison.averagePrecision(), comparison.units()));
         ScoreTable.table(text, table);
         return text + "\nonly " + one + " is correct on " + Figures.count(comparison.onlyA(), "row") + ", only " + other
                 + " on " + Figures.count(comparison.onlyB(), "row") + "; McNemar's exact test: p "

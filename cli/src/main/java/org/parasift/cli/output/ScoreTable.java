@@ -27,11 +27,12 @@ public final class ScoreTable {
                         Figures.score(of.f1()),
                         Long.toString(of.support()))));
         table(text, rows);
+        boolean ofSpam = scores.labels().size() == 2 && scores.labels().contains("spam");
         text.append(
                 "accuracy " + withInterval(scores.accuracy(), scores.intervals().get("accuracy"))
                         + ", macro F1 "
                         + withInterval(scores.macroF1(), scores.intervals().get("macroF1"))
-                        + "\naverage precision " + Figures.score(scores.averagePrecision())
+                        + (ofSpam ? "\naverage precision " : "\nmacro average precision ") + Figures.score(scores.averagePrecision())
                         + ", Brier score " + Figures.score(scores.brier())
                         + ", calibration error " + Figures.score(scores.ece()) + "\n\n");
         confusion(text, scores);

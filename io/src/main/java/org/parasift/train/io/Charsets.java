@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Resolves charset names as browsers do, following the <a
@@ -23,6 +24,8 @@ public final class Charsets {
 
     /** Java's name for each label, whether or not this runtime has the charset. */
     private static final Map<String, String> NAMES = load();
+
+    private static final Map<Charset, Charset> WITH_CONTROLS = new ConcurrentHashMap<>();
 
     private Charsets() {}
 
@@ -50,6 +53,15 @@ public final class Charsets {
         return label.strip().equalsIgnoreCase("x-user-defined")
                 ? Optional.of(WINDOWS_1252)
                 : ofLabel(label).map(set -> set.name().startsWith("UTF-16") ? StandardCharsets.UTF_8 : set);
+    }
+
+    /**
+     * Returns a charset of the same name that reads and writes the unassigned bytes from 0x80 to 0x9F as control
+     * characters, as browsers do. Only the single-byte charsets of Windows change.
+     */
+    public static Charset withControls(Charset charset) {
+        boolean ofWindows = charset.name().startsWith("windows-125") || charset.name().equals("x-windows-874");
+        return ofWindows ? WITH_CONTROLS.computeIfAbsent(charset, WindowsCharset::new) : charset;
     }
 
     private static Optional<String> name(String label) {

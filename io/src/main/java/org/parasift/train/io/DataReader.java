@@ -32,7 +32,7 @@ public abstract class DataReader implements Closeable {
         this.notices = notices;
         this.window = window;
         this.options = options;
-        this.decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
+        this.decoder = new TextDecoder(options.encoding(), options.lenient());
         this.texts = new WrittenText(options, notices);
         this.articles = new ArticleFields(options, notices);
     }

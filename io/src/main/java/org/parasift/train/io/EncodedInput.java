@@ -44,7 +44,7 @@ public final class EncodedInput extends FilterInputStream {
             mark = 2;
             set = head[0] == (byte) 0xFF ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
         } else if (named.isPresent()) {
-            set = named.get();
+            set = Charsets.withControls(named.get());
         } else if (head.length == HEAD && head[0] != 0 && head[1] == 0 && head[2] != 0 && head[3] == 0) {
             set = StandardCharsets.UTF_16LE;
         } else if (head.length == HEAD && head[0] == 0 && head[1] != 0 && head[2] == 0 && head[3] != 0) {

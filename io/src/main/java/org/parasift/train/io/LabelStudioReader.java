@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,11 +116,12 @@ final class LabelStudioReader extends DataReader {
         // A label in the task's data was imported, not annotated, so it counts only if the user names it.
         String label = labelControl();
         if (controls.contains(label) || !options.fields().isNamed(Field.LABEL)) {
-            values.put(Field.LABEL, majority(answers, label));
+            values.remove(Field.LABEL);
+            majority(answers, label).ifPresent(answer -> values.put(Field.LABEL, answer));
         }
         for (Field field : List.of(Field.KIND, Field.SURE)) {
             if (controls.contains(options.fields().name(field))) {
-                values.put(field, majority(answers, options.fields().name(field)));
+                values.put(field, majority(answers, options.fields().name(field)).orElse(""));
             }
         }
         return values;
@@ -170,7 +170,7 @@ final class LabelStudioReader extends DataReader {
 
     /** Converts a rating, a list of choices or a list of taxonomy paths. */
     private static String answer(JsonNode value) {
-        Set<String> labels = new LinkedHashSet<>();
+        Set<String> labels = new TreeSet<>(); // the order of the clicks must not split the vote
         for (JsonNode choice : value) {
             List<String> path = JsonValues.of(choice).map(JsonNode::asText).toList();
             labels.add(choice.isArray() ? String.join(" > ", path) : choice.asText());
@@ -195,12 +195,16 @@ final class LabelStudioReader extends DataReader {
         return candidates.get(0);
     }
 
-    private String majority(List<Map<String, String>> answers, String control) {
+    /** Returns the most frequent answer, which is blank if nothing was chosen. A tie or an unannotated task has none. */
+    private Optional<String> majority(List<Map<String, String>> answers, String control) {
+        if (answers.isEmpty()) {
+            return Optional.empty();
+        }
         Map<String, Integer> votes = new HashMap<>();
         answers.forEach(answer -> votes.merge(answer.getOrDefault(control, ""), 1, Integer::sum));
         votes.remove("");
         if (votes.size() < 2) {
-            return String.join("", votes.keySet());
+            return Optional.of(String.join("", votes.keySet()));
         }
         int most = Collections.max(votes.values());
         votes.values().removeIf(count -> count < most);
@@ -208,7 +212,7 @@ final class LabelStudioReader extends DataReader {
         notices.add(
                 "annotations disagree; " + (tie ? "a tie counts as no label" : "used the majority"),
                 place(tasks.line()));
-        return tie ? "" : String.join("", votes.keySet());
+        return tie ? Optional.empty() : Optional.of(String.join("", votes.keySet()));
     }
 
     private void requireControl() {

@@ -23,6 +23,10 @@ public final class TextDecoder {
 
     private final boolean western;
     private final boolean lenient;
+
+    /** The charset from which {@link EncodedInput} has converted the bytes. */
+    private final Charset source;
+
     private long replaced;
     private boolean guessed;
     private boolean byteOrderMark;
@@ -30,6 +34,16 @@ public final class TextDecoder {
 
     /** Creates a decoder that detects windows-1252 if {@code western}, and replaces bad bytes if {@code lenient}. */
     public TextDecoder(boolean western, boolean lenient) {
+        this(western, lenient, StandardCharsets.UTF_8);
+    }
+
+    /** Creates a decoder for the bytes of an {@link EncodedInput}; {@code named} is the charset given by the user, if any. */
+    public TextDecoder(Optional<Charset> named, boolean lenient) {
+        this(named.isEmpty(), lenient, named.orElse(StandardCharsets.UTF_8));
+    }
+
+    private TextDecoder(boolean western, boolean lenient, Charset source) {
+        this.source = source;
         this.western = western;
         this.lenient = lenient;
     }
@@ -112,6 +126,11 @@ public final class TextDecoder {
     private MalformedDataException refusal(byte malformed, long line, long offset) {
         if (malformed == 0) {
             return new MalformedDataException(line, "NUL at byte " + offset, "text");
+        }
+        if (!source.equals(StandardCharsets.UTF_8)) {
+            // The conversion has changed the byte and its offset.
+            return new MalformedDataException(
+                    line, "malformed bytes", source.name() + "; see --encoding, or replace them with --lenient");
         }
         String found = String.format(Locale.ROOT, "byte 0x%02X at offset %d", malformed, offset);
         return new MalformedDataException(line, found, western ? "UTF-8; see --encoding" : "UTF-8");

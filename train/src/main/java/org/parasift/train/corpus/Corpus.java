@@ -139,9 +139,12 @@ public record Corpus(
         rejectSeveralLabels(Set.of());
         List<String> labels = labels();
         if (labels.size() < 2) {
+            String otherwise = labels.size() == 1 && notices.skipped().containsKey("no label")
+                    ? "fill the empty cells with a second label, or see --label-column"
+                    : "see --label-column";
             String advice = labels.equals(List.of("spam")) && !plain
                     ? "also label the story paragraphs, as on-topic"
-                    : "see --label-column";
+                    : otherwise;
             throw invalid(
                     labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),
                     "rows of two or more labels; " + advice);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +150,24 @@ public final class CorpusReader {
         }
         Corpus spelled = corpus.spelled(labels, notices);
         reportSimilarLabels(spelled.counted(), file);
+        if (plain) { // the label of a paragraph may rightly depend on its article
+            reportConflicts(spelled.counted(), file);
+        }
         return spelled;
+    }
+
+    private void reportConflicts(List<Example> rows, String file) {
+        Map<String, Example> firstByText = new HashMap<>();
+        for (Example row : rows) {
+            Example first = firstByText.putIfAbsent(row.text(), row);
+            if (first != null && !first.label().equals(row.label())) {
+                String labels = quote(row.label()) + " but " + quote(first.label());
+                String place = row.line() > 0
+                        ? file + ":" + row.line() + " (" + labels + " in line " + first.line() + ")"
+                        : file + " (" + labels + " for " + quote(row.text()) + ")";
+                notices.add("conflicting labels for the same text; all are used", place);
+            }
+        }
     }
 
     private void reportSimilarLabels(List<Example> rows, String file) {
@@ -240,7 +258,7 @@ public final class CorpusReader {
     }
 
     private String decode(Path file, byte[] bytes) {
-        TextDecoder decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
+        TextDecoder decoder = new TextDecoder(options.encoding(), options.lenient());
         String text = decoder.decodeFile(bytes, options.encoding());
         replaced += decoder.replaced();
         if (decoder.guessed()) {

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
@@ -127,6 +128,7 @@ final class LabelledRows {
         ArticleRows articles = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE, inOrder);
         Map<String, Example.Metadata> metadata = new HashMap<>();
         Set<Long> accepted = new HashSet<>();
+        List<LineLabels> lists = new ArrayList<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
             inArticles = reader.inArticles();
             if (!record.wrong().isEmpty() && !inArticles) {
@@ -147,15 +149,34 @@ final class LabelledRows {
                 metadata.computeIfAbsent(record.text(Field.ARTICLE), id -> metadata(id, reader, Optional.empty()));
             } else {
                 Example.Metadata own = metadata(record.text(Field.ID), reader, record.json());
-                add(record, Integer.toString(rows.size() + 1), 0, own);
+                if (add(record, Integer.toString(rows.size() + 1), 0, own) && kind == Kind.TEXTS) {
+                    LineLabels.of(record, own).ifPresent(lists::add);
+                }
             }
+        }
+        if (lists.size() == rows.size() && LineLabels.areOfLines(lists)) {
+            splitIntoLines(lists);
         }
         for (ArticleRows.Rows article = articles.remove(); article != null; article = articles.remove()) {
             int paragraph = 0;
             Example.Metadata own = metadata.getOrDefault(article.article(), Example.Metadata.NONE);
-            for (DataRecord record : records(article)) {
+            for (DataRecord record : records(article::records)) {
                 Example.Metadata ofRow = own.accepted(accepted.contains(record.number()));
                 paragraph += add(record, article.article(), paragraph, ofRow) ? 1 : 0;
+            }
+        }
+    }
+
+    /** Replaces each text with an article whose paragraphs are its lines. */
+    private void splitIntoLines(List<LineLabels> texts) {
+        notices.add("each record has one label per line, so it is read as an article", file);
+        inArticles = true;
+        rows.clear();
+        for (int i = 0; i < texts.size(); i++) {
+            LineLabels text = texts.get(i);
+            int paragraph = 0;
+            for (DataRecord line : records(text::paragraphs)) {
+                paragraph += add(line, Integer.toString(i + 1), paragraph, text.metadata()) ? 1 : 0;
             }
         }
     }
@@ -175,9 +196,9 @@ final class LabelledRows {
         return new Example.Metadata(document.title(), site.format());
     }
 
-    private List<DataRecord> records(ArticleRows.Rows article) {
+    private List<DataRecord> records(Supplier<List<DataRecord>> article) {
         try {
-            return article.records();
+            return article.get();
         } catch (MalformedDataException e) {
             fail(e);
             return List.of();

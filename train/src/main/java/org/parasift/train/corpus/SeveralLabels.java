@@ -152,8 +152,13 @@ final class SeveralLabels {
     }
 
     private static Optional<Set<String>> list(String cell) {
+        return sequence(cell).map(LinkedHashSet::new);
+    }
+
+    /** Returns the elements of a list in order, with their repetitions. */
+    static Optional<List<String>> sequence(String cell) {
         return listContents(cell).map(contents -> {
-            Set<String> elements = new LinkedHashSet<>();
+            List<String> elements = new ArrayList<>();
             for (Matcher element = ELEMENT.matcher(contents); element.find(); ) {
                 elements.add(unescape(element).strip());
             }

@@ -112,6 +112,25 @@ public record Scores(
     }
 
     /**
+     * Returns the values whose mean is the {@linkplain #averagePrecision() average precision}, by label.
+     *
+     * @param labels all labels, sorted, in the order of the probabilities
+     */
+    public static SortedMap<String, Double> averagePrecisions(List<String> labels, List<Prediction> predictions) {
+        PredictionTable rows = new PredictionTable(labels, predictions);
+        WeightedMetrics figures = new WeightedMetrics(rows);
+        double[] once = figures.once();
+        ConfusionMatrix confusion = figures.confusion(once);
+        SortedMap<String, Double> byLabel = new TreeMap<>();
+        for (int l = 0; l < labels.size(); l++) {
+            if (confusion.support(l) > 0 && (rows.spam < 0 || l == rows.spam)) {
+                byLabel.put(labels.get(l), figures.averagePrecision(l, once, confusion));
+            }
+        }
+        return byLabel;
+    }
+
+    /**
      * Finds the lowest drop threshold that reaches an on-topic recall of {@code share} (0 to 1) on these rows; it is
      * above 1 if nothing can be dropped. The labels must be {@code spam} and one other, sorted.
      */

@@ -91,7 +91,7 @@ final class WeightedMetrics {
     }
 
     /** Rows of equal probability count together; -1 if the label does not occur. */
-    private double averagePrecision(int label, double[] weight, ConfusionMatrix confusion) {
+    double averagePrecision(int label, double[] weight, ConfusionMatrix confusion) {
         Ranking ranked = rankings.get(label);
         double found = 0;
         double seen = 0;

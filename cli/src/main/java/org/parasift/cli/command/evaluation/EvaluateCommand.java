@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
@@ -29,6 +30,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.Report;
@@ -85,14 +87,16 @@ public final class EvaluateCommand extends BaseCommand {
         }
         check(separator == null, "--label-separator requires a model from train --multi-label");
         ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
-        Corpus corpus =
-                columns.read(console, data).spelledLike(classifier.model().labels());
+        List<String> labels = classifier.model().labels();
+        Corpus all = columns.read(console, data).spelledLike(labels);
+        Corpus corpus = UnknownLabels.skip(all, labels, columns.lenient() && !columns.strict(), console);
         model.templateCoverage().check(corpus, console);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
         Evaluation evaluation = result.evaluation();
         Optional<RemovedCharacters> removed = evaluation.decided().map(any -> removedCharacters(classifier, result));
         String text = text(classifier.model(), corpus, evaluation)
+                + averagePrecisions(labels, result.predictions())
                 + removed.map(counts -> "\n" + counts.text()).orElse("");
         if (report.instead()) {
             console.say(text.stripTrailing());
@@ -162,6 +166,20 @@ public final class EvaluateCommand extends BaseCommand {
                 + (unsure > 0 ? ", " + unsure + " unsure or unlabelled rows excluded" : "")
                 + leaks(model, corpus, evaluation)
                 + "\n\n" + ScoreTable.of(evaluation);
+    }
+
+    /** Lists the values behind a macro average precision, which hides the low one of a rare label. */
+    private static String averagePrecisions(List<String> labels, List<Prediction> predictions) {
+        SortedMap<String, Double> byLabel = Scores.averagePrecisions(labels, predictions);
+        if (byLabel.size() < 2) {
+            return "";
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("label", "average precision"));
+        byLabel.forEach((label, value) -> rows.add(List.of(label, Figures.score(value))));
+        StringBuilder text = new StringBuilder("\nHow well the probabilities rank each label, at any threshold\n");
+        ScoreTable.table(text, rows);
+        return text.toString();
     }
 
     private static String leaks(Model model, Corpus corpus, Evaluation evaluation) {

@@ -119,7 +119,7 @@ public final class LineRun {
     private Labelled label(LineBatches.Batch batch, long skip) {
         Labelled done = new Labelled(batch.bytes().length);
         Session session = sessions.get();
-        TextDecoder decoder = new TextDecoder(input.encoding().isEmpty(), input.lenient());
+        TextDecoder decoder = new TextDecoder(input.encoding(), input.lenient());
         LineCursor cursor = new LineCursor(batch, decoder, done.notices);
         while (cursor.advance()) {
             if (cursor.line() - batch.line() < skip) {

@@ -36,7 +36,7 @@ public abstract class DocumentReader implements Closeable {
         this.name = name;
         this.options = options;
         this.notices = notices;
-        this.decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
+        this.decoder = new TextDecoder(options.encoding(), options.lenient());
     }
 
     /** Returns the next record, or null at the end. */

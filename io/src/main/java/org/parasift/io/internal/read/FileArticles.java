@@ -27,6 +27,7 @@ import org.parasift.io.internal.markup.XmlText;
 import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.io.Charsets;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
@@ -201,7 +202,7 @@ final class FileArticles extends DocumentReader {
                         : articles.get(i).columns(id);
                 columns.put("text", plain);
                 byte[] source = ((mark ? "\uFEFF" : "") + piece)
-                        .getBytes(encoding.isEmpty() ? StandardCharsets.UTF_8 : Charset.forName(encoding));
+                        .getBytes(encoding.isEmpty() ? StandardCharsets.UTF_8 : Charsets.withControls(Charset.forName(encoding)));
                 TableRow row = TableRow.of(columns).withSource(new String(source, StandardCharsets.ISO_8859_1));
                 origin = origin.withRows(List.of(row), List.of());
             }

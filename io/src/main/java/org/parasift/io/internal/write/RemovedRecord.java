@@ -12,6 +12,7 @@ import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
+import org.parasift.train.io.Charsets;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.TableRow;
@@ -158,8 +159,8 @@ public final class RemovedRecord {
     }
 
     static Charset charset(Document.Text text) {
-        return Charset.forName(
-                text.origin().encoding().isEmpty() ? "UTF-8" : text.origin().encoding());
+        return Charsets.withControls(Charset.forName(
+                text.origin().encoding().isEmpty() ? "UTF-8" : text.origin().encoding()));
     }
 
     private static byte[] source(List<TableRow> rows) {

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.train.io.Charsets;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 
@@ -225,7 +226,7 @@ public final class Restorer {
     private Charset charset(JsonNode record) {
         String name = record.path("encoding").asText("UTF-8");
         try {
-            return Charset.forName(name);
+            return Charsets.withControls(Charset.forName(name));
         } catch (IllegalArgumentException e) {
             throw mismatch("the encoding " + MalformedDataException.quote(name));
         }

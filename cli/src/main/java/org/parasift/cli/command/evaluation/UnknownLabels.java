@@ -1,0 +1,39 @@
+package org.parasift.cli.command.evaluation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.parasift.cli.output.Console;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.Sure;
+import org.parasift.train.io.Notices;
+
+/** Handles the rows of a test set whose label the model does not know. */
+final class UnknownLabels {
+    private UnknownLabels() {}
+
+    /** Returns the corpus with such rows reduced to context. Rejects them unless {@code lenient}, or if no others remain. */
+    static Corpus skip(Corpus corpus, List<String> labels, boolean lenient, Console console) {
+        Set<String> known = Set.copyOf(labels);
+        boolean anyKnown = corpus.labels().stream().anyMatch(known::contains);
+        if (!lenient || !anyKnown) {
+            corpus.requireLabels(labels, "the model", anyKnown ? "; --lenient skips such rows" : "");
+            return corpus;
+        }
+        Notices notices = new Notices();
+        List<Example> rows = new ArrayList<>();
+        for (Example row : corpus.examples()) {
+            boolean unknown = row.counts() && !known.contains(row.label());
+            if (unknown) {
+                String place = corpus.file() + ":" + row.line() + " " + InputException.quote(row.label());
+                notices.skip("a label that the model does not know", "; the scores leave out these errors", place);
+                console.counts().add(-1); // the row was counted as read
+            }
+            rows.add(unknown ? row.labelled("", row.kind(), Sure.NO) : row);
+        }
+        console.tell(notices, 0);
+        return new Corpus(corpus.name(), corpus.file(), corpus.plain(), corpus.articles(), rows, corpus.hashes(), corpus.replaced(), corpus.notices());
+    }
+}
