@@ -14,6 +14,7 @@ import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.HelpLayout;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.Verbs;
+import org.parasift.cli.internal.columns.AdviceException;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
@@ -158,7 +159,7 @@ public final class Parasift {
         return message;
     }
 
-    /** Prints a one-line error and returns its exit code. */
+    /** Prints an error and returns its exit code. */
     static int failure(Console console, Throwable e) {
         if (e instanceof UncheckedIOException || e instanceof ExecutionException) {
             Throwable cause = e.getCause();
@@ -173,6 +174,11 @@ public final class Parasift {
         if (e instanceof ModelFormatException || e instanceof NoModelException) {
             console.complain(message(e));
             return ExitCode.UNUSABLE_MODEL;
+        }
+        if (e instanceof AdviceException refusal) {
+            console.complain(message(e));
+            console.say(refusal.advice());
+            return ExitCode.BAD_INPUT;
         }
         if (e instanceof InputException
                 || e instanceof InvalidInputException

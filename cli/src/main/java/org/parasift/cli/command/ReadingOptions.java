@@ -2,10 +2,12 @@ package org.parasift.cli.command;
 
 import java.io.Serializable;
 import java.nio.charset.Charset;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Field;
 import picocli.CommandLine.Option;
 
 /**
@@ -89,6 +91,18 @@ public class ReadingOptions implements Serializable {
                 .withText(text)
                 .withLargestRecord(largestRecord)
                 .withEncoding(encoding().orElse(null));
+    }
+
+    /** Replaces the names of some columns, as if they had been given as options. */
+    protected void select(Map<Field, String> columns) {
+        text = columns.getOrDefault(Field.TEXT, text);
+        label = columns.getOrDefault(Field.LABEL, label);
+        if (!columns.getOrDefault(Field.ARTICLE, article()).equals(article())) {
+            article = columns.get(Field.ARTICLE);
+        }
+        if (!columns.getOrDefault(Field.PARAGRAPH, paragraph()).equals(paragraph())) {
+            paragraph = columns.get(Field.PARAGRAPH);
+        }
     }
 
     public Optional<Format> from() {

@@ -2,6 +2,7 @@ package org.parasift.train.io;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -142,6 +143,9 @@ final class ColumnNumbers {
         int text = 0;
         for (int i = 1; i < first.size(); i++) {
             text = length(rows, i) > length(rows, text) ? i : text;
+        }
+        if (resemblesHeader(new FieldNames(Map.of(Field.TEXT, Integer.toString(text + 1))), rows)) {
+            return message;
         }
         String label = fields.isWanted(Field.LABEL) ? " --label-column " + (first.size() == 2 ? 2 - text : "N") : "";
         return message + "; for a table without a header, give column numbers: --text-column " + (text + 1) + label;

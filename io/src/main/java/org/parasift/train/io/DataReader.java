@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records of one file in order. Not thread-safe. */
@@ -77,6 +78,12 @@ public abstract class DataReader implements Closeable {
     public Optional<TableRow> row() {
         return Optional.empty();
     }
+
+    /**
+     * Passes on all fields of each JSON record by path, even if it has no text. Call it instead of {@link #next}. Readers
+     * of other formats pass on nothing.
+     */
+    public void readMembers(Consumer<Map<String, String>> records) throws IOException {}
 
     /** {@return the header, if the file is a table} */
     public Optional<TableRow.Header> header() {

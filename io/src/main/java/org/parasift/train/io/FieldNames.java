@@ -27,6 +27,9 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     /** A longer string is a value, not a column name. */
     private static final int MAX_NAME_LENGTH = 60;
 
+    /** The number of columns that a message lists. */
+    private static final int MAX_LISTED = 60;
+
     /** Copies the names. */
     public FieldNames {
         names = Collections.unmodifiableMap(new EnumMap<>(names));
@@ -233,8 +236,9 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
             return new MalformedDataException(
                     0, "no header with a column " + quote(name(field)), "column names in the first row");
         }
-        String shown = String.join(", ", named.subList(0, Math.min(20, named.size())));
-        String columns = shown.length() > 300 ? shown.substring(0, 300) + "…" : shown;
+        int shown = Math.min(MAX_LISTED, named.size());
+        String columns = String.join(", ", named.subList(0, shown))
+                + (shown < named.size() ? " and " + (named.size() - shown) + " more" : "");
         String advice =
                 "; see " + field.option() + (field == Field.LABEL ? ", or add labels with 'parasift label'" : "");
         return new MalformedDataException(

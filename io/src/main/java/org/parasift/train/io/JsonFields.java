@@ -340,6 +340,11 @@ final class JsonFields {
             add(TextLocation.at(root, location.path().subList(0, location.path().size() - 1)), values);
         }
         add(root, values);
+        String label = names.name(Field.LABEL);
+        if (!values.containsKey(Field.LABEL) && label.contains(".")) {
+            JsonNode nested = TextLocation.at(root, List.of(label.split("\\.", -1)));
+            add(JsonNodeFactory.instance.objectNode().set(label, nested), values);
+        }
         return values;
     }
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.JsonFields.Problem;
@@ -95,6 +96,11 @@ public final class JsonReader extends DataReader {
                 return failed(String.valueOf(e.getMessage()), null);
             }
         }
+    }
+
+    @Override
+    public void readMembers(Consumer<Map<String, String>> records) throws IOException {
+        JsonMembers.read(window, options, records);
     }
 
     /** Returns the object's record, or null if it is a wrapper whose records come next. */

@@ -1,14 +1,13 @@
 package org.parasift.cli.command.cleaning;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.parasift.cli.internal.arguments.GivenArguments;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.train.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Derives the command that the cleaning report shows from the user's own. */
 final class Rerun {
@@ -29,19 +28,7 @@ final class Rerun {
     static RerunCommand of(CommandSpec command, boolean inPlace, boolean piped) {
         List<String> launcher = Launcher.current().words();
         List<String> words = new ArrayList<>(launcher);
-        Iterator<String> arguments =
-                command.root().commandLine().getParseResult().expandedArgs().iterator();
-        while (arguments.hasNext()) {
-            String word = arguments.next();
-            OptionSpec option = command.optionsMap().get(word.split("=", 2)[0]);
-            if (word.equals("--")) { // options could not be appended after it
-                arguments.forEachRemaining(name -> words.add(name.matches("(?s)-.+") ? "./" + name : name));
-            } else if (option == null || Stream.of(option.names()).noneMatch(OMITTED::contains)) {
-                words.add(word);
-            } else if (option.arity().min() > 0 && !word.contains("=") && arguments.hasNext()) {
-                arguments.next();
-            }
-        }
+        words.addAll(GivenArguments.without(command, option -> Stream.of(option.names()).anyMatch(OMITTED::contains)));
         String line = ShellWords.line(words);
         // A new name keeps the ids of an earlier round.
         String file = "keep-ids.txt";

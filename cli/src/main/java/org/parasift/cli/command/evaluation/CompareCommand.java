@@ -24,6 +24,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
+import org.parasift.train.internal.columns.TrainingColumns;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
 import org.parasift.train.news.internal.development.ModelPair;
@@ -122,7 +123,8 @@ public final class CompareCommand extends BaseCommand {
         TreeSet<String> all = new TreeSet<>(first.labels());
         all.addAll(second.labels());
         List<String> labels = List.copyOf(all);
-        Corpus corpus = columns.read(console, data).spelledLike(labels);
+        Model withColumns = TrainingColumns.in(first.manifest()).isEmpty() ? second : first;
+        Corpus corpus = columns.readForModel(console, data, withColumns.manifest()).spelledLike(labels);
         if (corpus.counted().isEmpty()) {
             throw corpus.invalid("no labelled row", "at least one; see --label-column");
         }

@@ -136,7 +136,7 @@ public final class TuneCommand extends BaseCommand {
             throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", old.labels())
                     + " (thresholds require spam and one other label)");
         }
-        Corpus corpus = columns.read(console, data).spelledLike(old.labels());
+        Corpus corpus = columns.readForModel(console, data, old.manifest()).spelledLike(old.labels());
         model.templateCoverage().check(corpus, console);
         Evaluation.Judged judged = Evaluation.judged(ParagraphClassifier.of(old), corpus, Intervals.NONE);
         Evaluation evaluation = judged.evaluation();

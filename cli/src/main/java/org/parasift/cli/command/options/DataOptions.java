@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.ReadingOptions;
+import org.parasift.cli.internal.columns.LabelledInput;
+import org.parasift.cli.internal.columns.ReadingPlan;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
@@ -29,7 +32,9 @@ import org.parasift.train.io.Decompression;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.RecordOptions;
 import org.parasift.train.io.TableReader;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Options shared by the commands that read labelled data. */
 public final class DataOptions extends ReadingOptions {
@@ -66,6 +71,9 @@ public final class DataOptions extends ReadingOptions {
             description = "Treat NA, NaN, null and similar values as labels instead of missing.")
     private boolean naIsLabel;
 
+    @Spec(Spec.Target.MIXEE)
+    private transient CommandSpec command = CommandSpec.create();
+
     public CsvColumns columns() {
         return new CsvColumns(article(), paragraph(), label, text, kind, sure, site);
     }
@@ -80,18 +88,56 @@ public final class DataOptions extends ReadingOptions {
         return corpus;
     }
 
-    /** Reads data that has at least two labels, and one per row. */
+    /** Reads data that has at least two labels, and one per row. May change the {@linkplain #columns() columns}. */
     public Corpus readForTraining(Console console, Path data) throws IOException {
-        return read(console, data).trainable();
+        Optional<LabelledInput> input = input(console, data, Optional.empty());
+        if (input.isEmpty()) {
+            return read(console, data).trainable();
+        }
+        Corpus corpus = input.get().read((in, name, options) -> CorpusReader.read(in, name, options).trainable());
+        select(input.get().columns());
+        report(console, corpus);
+        return corpus;
     }
 
-    /** Reads texts with any number of labels each from a file or standard input. */
+    /** Reads data to test a model on, with the training columns that its manifest lists. */
+    public Corpus readForModel(Console console, @Nullable Path data, Map<String, String> manifest) throws IOException {
+        Optional<LabelledInput> input = input(console, Objects.requireNonNull(data), Optional.empty());
+        if (input.isEmpty()) {
+            return read(console, data);
+        }
+        input.get().forModel(manifest);
+        Corpus corpus = input.get().read(CorpusReader::read);
+        report(console, corpus);
+        return corpus;
+    }
+
+    /** Reads texts with any number of labels each for training. May change the {@linkplain #columns() columns}. */
     public MultiLabelCorpus readMultiLabel(Console console, Path data, String separator) throws IOException {
-        MultiLabelCorpus corpus = OptionValues.isDash(data)
-                ? MultiLabelCorpus.read(console.in(), "standard input", options(data), separator)
-                : MultiLabelCorpus.read(data, options(data), separator);
+        return readMultiLabel(console, data, separator, Optional.empty());
+    }
+
+    /** Reads texts with any number of labels each, with the training columns of a model if its manifest is given. */
+    public MultiLabelCorpus readMultiLabel(Console console, Path data, String separator, Optional<Map<String, String>> manifest) throws IOException {
+        Optional<LabelledInput> input = input(console, data, Optional.of(separator));
+        MultiLabelCorpus corpus;
+        if (input.isEmpty()) {
+            corpus = MultiLabelCorpus.read(data, options(data), separator);
+        } else {
+            manifest.ifPresent(input.get()::forModel);
+            corpus = input.get().read((in, name, options) -> MultiLabelCorpus.read(in, name, options, separator));
+            select(input.get().columns());
+        }
         report(console, corpus.texts());
         return corpus;
+    }
+
+    /** Returns empty for a folder or a missing file. */
+    private Optional<LabelledInput> input(Console console, Path data, Optional<String> separator) throws IOException {
+        ReadingPlan plan = new ReadingPlan(options(data), separator);
+        return OptionValues.isDash(data) || (Files.isReadable(data) && !Files.isDirectory(data))
+                ? Optional.of(new LabelledInput(console, command, data, plan))
+                : Optional.empty();
     }
 
     /**

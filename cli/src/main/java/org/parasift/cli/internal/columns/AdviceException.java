@@ -1,0 +1,20 @@
+package org.parasift.cli.internal.columns;
+
+import java.util.List;
+import org.parasift.train.corpus.InputException;
+
+/** Signals input that cannot be read as requested, with lines of advice to print below the message. */
+public final class AdviceException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final String advice;
+
+    AdviceException(String message, List<String> advice, InputException cause) {
+        super(message, cause);
+        this.advice = String.join("\n", advice);
+    }
+
+    public String advice() {
+        return advice;
+    }
+}

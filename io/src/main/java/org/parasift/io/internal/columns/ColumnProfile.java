@@ -1,0 +1,107 @@
+package org.parasift.io.internal.columns;
+
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The statistics of one column, collected in bounded memory. Not thread-safe. */
+public final class ColumnProfile {
+    /** A column with this many different values is no longer counted. */
+    private static final int MAX_DISTINCT = 1000;
+
+    /** The number of chars by which values are compared. */
+    private static final int PREFIX = 200;
+
+    private static final Set<String> MISSING = Set.of("", "NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
+
+    /** A word, or about as much of a script without spaces. */
+    private static final Pattern WORD =
+            Pattern.compile("[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}]{1,2}|[\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]{1,4}|\\p{L}[\\S&&\\P{IsHan}]*+");
+
+    private final String name;
+    private final Map<String, Long> counts = new LinkedHashMap<>();
+
+    /** The kinds of the different values. */
+    private final Map<ValueKind, Integer> kinds = new EnumMap<>(ValueKind.class);
+
+    private long filled;
+
+    /** The number of words in the different values. */
+    private long words;
+
+    ColumnProfile(String name) {
+        this.name = name;
+    }
+
+    void add(String cell) {
+        String value = key(cell);
+        if (MISSING.contains(value)) {
+            return;
+        }
+        filled++;
+        if (isCounted() && counts.merge(value, 1L, Long::sum) == 1) {
+            kinds.merge(ValueKind.of(value), 1, Integer::sum);
+            words += words(value);
+        }
+    }
+
+    private static String key(String cell) {
+        String value = cell.strip();
+        return value.length() <= PREFIX ? value : value.substring(0, PREFIX) + value.hashCode();
+    }
+
+    static long words(String value) {
+        return WORD.matcher(value).results().count();
+    }
+
+    /** Returns the name or number by which an option selects the column. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the number of different values, or a lower bound if there are very many. */
+    public int distinct() {
+        return counts.size();
+    }
+
+    /** Returns the values with their frequencies, the most frequent first. Long values are truncated. */
+    public List<Map.Entry<String, Long>> values() {
+        return counts.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .toList();
+    }
+
+    /** Returns the number of cells that have a value. */
+    long filled() {
+        return filled;
+    }
+
+    boolean contains(String cell) {
+        return counts.containsKey(key(cell));
+    }
+
+    private boolean isCounted() {
+        return counts.size() < MAX_DISTINCT;
+    }
+
+    /** Returns whether the column has a limited set of values that recur. */
+    boolean isCategorical() {
+        return filled > 0 && isCounted() && 3L * distinct() <= 2 * filled;
+    }
+
+    /** Returns the kind of most of the different values. */
+    ValueKind kind() {
+        return kinds.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(ValueKind.WORDS);
+    }
+
+    /** Returns the mean number of words in the beginnings of the different values. */
+    double meanWords() {
+        return (double) words / Math.max(1, distinct());
+    }
+}

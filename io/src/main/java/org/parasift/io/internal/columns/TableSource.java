@@ -1,0 +1,111 @@
+package org.parasift.io.internal.columns;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.parasift.train.io.DataReader;
+import org.parasift.train.io.DataReaders;
+import org.parasift.train.io.DataRecord;
+import org.parasift.train.io.Decompression;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.RecordOptions;
+import org.parasift.train.io.TableReader;
+
+/**
+ * A file of records that can be read several times. Its tests return false for an unreadable file, because the reading
+ * that follows them reports why.
+ *
+ * @param name the file name for messages
+ * @param encoding the charset, if the user gave one
+ * @param json whether the file is JSON, or empty to detect it
+ * @param largest the maximum size of a record in bytes
+ */
+public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, Optional<Boolean> json, long largest) {
+    /** The number of JSON records that are searched for a field. */
+    private static final int SEARCHED = 1000;
+
+    /** Opens the file, which may be compressed, at its start. */
+    public interface Bytes {
+        InputStream open() throws IOException;
+    }
+
+    /** Takes a result from an open reader. */
+    interface Reading<T> {
+        T from(DataReader reader) throws IOException;
+    }
+
+    /** Returns whether the file has all of these columns. A default name includes its alternatives. */
+    public boolean has(Map<Field, String> columns) {
+        return read(columns, reader -> hasRecordWith(reader, columns.keySet())).orElse(false);
+    }
+
+    private static boolean hasRecordWith(DataReader reader, Set<Field> fields) throws IOException {
+        if (reader instanceof TableReader table) {
+            return fields.stream().allMatch(table::has);
+        }
+        for (int i = 0; i < SEARCHED; i++) {
+            DataRecord record = reader.next();
+            if (record == null || record.values().keySet().containsAll(fields)) {
+                return record != null;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether these columns make the rows paragraphs of articles. */
+    public boolean hasParagraphRows(Map<Field, String> columns) {
+        return read(columns, TableSource::hasParagraphRow).orElse(false);
+    }
+
+    private static boolean hasParagraphRow(DataReader reader) throws IOException {
+        DataRecord record = reader.next();
+        for (int i = 0; i < SEARCHED && record != null && !record.wrong().isEmpty(); i++) {
+            record = reader.next();
+        }
+        return reader.inArticles();
+    }
+
+    /** Reads the file leniently. Returns empty if it lacks a required column or cannot be read. */
+    <T> Optional<T> read(Map<Field, String> columns, Reading<T> reading) {
+        RecordOptions options = new RecordOptions(name, new FieldNames(columns), encoding, true, largest);
+        try (InputStream file = bytes.open();
+                DataReader reader = DataReaders.open(Decompression.open(file, name, Decompression.USUAL_RATIO), options, json)) {
+            return Optional.of(reading.from(reader));
+        } catch (MalformedDataException | IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether the file is mostly ASCII, and the rest is more likely a single-byte charset than damaged UTF-8. */
+    public boolean seemsWestern() {
+        long ascii = 0;
+        long valid = 0;
+        long malformed = 0;
+        try (InputStream file = bytes.open();
+                Reader text = new InputStreamReader(Decompression.open(file, name, Decompression.USUAL_RATIO), StandardCharsets.UTF_8)) {
+            char[] chars = new char[1 << 13];
+            for (int read = text.read(chars); read >= 0; read = text.read(chars)) {
+                for (int i = 0; i < read; i++) {
+                    if (chars[i] < 0x80) {
+                        ascii++;
+                    } else if (chars[i] == '\uFFFD') {
+                        malformed++;
+                    } else {
+                        valid++;
+                    }
+                }
+            }
+        } catch (MalformedDataException | IOException e) {
+            return false;
+        }
+        return 2 * malformed > valid && 10 * malformed < ascii;
+    }
+}
