@@ -46,6 +46,7 @@ public final class ReadOptions implements Serializable {
         private boolean columns;
         private boolean emptyRows;
         private boolean blankRows;
+        private boolean rowsInContext;
         private boolean markdown;
         private long firstLine = 1;
 
@@ -302,6 +303,24 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.blankRows = blankRows);
     }
 
+    /**
+     * {@return whether paragraph rows stay one record each, in file order} Such a record has the whole article, and its
+     * origin has the article's first row and then its own.
+     */
+    public boolean rowsInContext() {
+        return values.rowsInContext;
+    }
+
+    /**
+     * Returns a copy with the given {@link #rowsInContext()}.
+     *
+     * @param rowsInContext true to enable it
+     * @return the new options
+     */
+    public ReadOptions withRowsInContext(boolean rowsInContext) {
+        return with(copy -> copy.rowsInContext = rowsInContext);
+    }
+
     /** {@return whether HTML keeps its structure, so that its cleaned text is written as Markdown} */
     public boolean markdown() {
         return values.markdown;
@@ -337,6 +356,9 @@ public final class ReadOptions implements Serializable {
     public RecordOptions ofRecords(String file, boolean apart) {
         Map<Field, String> fields = new EnumMap<>(
                 Map.of(Field.TEXT, text(), Field.ID, id(), Field.ARTICLE, article(), Field.PARAGRAPH, paragraph()));
+        if (rowsInContext()) {
+            fields.put(Field.SITE, Field.SITE.usual()); // the rows are then grouped like labelled data
+        }
         return new RecordOptions(
                 file,
                 new FieldNames(fields),
@@ -363,6 +385,7 @@ public final class ReadOptions implements Serializable {
                 + ", largestRecord=" + largestRecord() + ", largestRatio=" + largestRatio() + ", wholeRecords="
                 + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
                 + (blankRows() ? ", blankRows" : "")
+                + (rowsInContext() ? ", rowsInContext" : "")
                 + (markdown() ? ", markdown" : "")
                 + (emptyRows() ? ", emptyRows]" : "]");
     }

@@ -40,11 +40,14 @@ final class ArticleFields {
         return isAmbiguous(names) && !areArticles(names);
     }
 
-    /** In unlabelled data, a URL or title with a generic number describes an article. */
+    /**
+     * In unlabelled data, a URL or title with a generic number describes an article. Rows that are to be grouped like
+     * labelled data request its site column.
+     */
     private boolean areArticles(Map<Field, String> names) {
         return isAmbiguous(names)
                 && (options.apart()
-                        || (!options.fields().isWanted(Field.LABEL)
+                        || (!options.fields().isWanted(Field.LABEL) && !options.fields().isWanted(Field.SITE)
                                 && FieldNames.plain(names.getOrDefault(Field.ARTICLE, ""))
                                         .matches(".*(url|link|uri|title|headline)")));
     }

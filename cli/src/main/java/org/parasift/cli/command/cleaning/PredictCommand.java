@@ -12,12 +12,14 @@ import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.run.ColumnScan;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.InputReadings;
+import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.Rescue;
@@ -34,7 +36,8 @@ import picocli.CommandLine.Option;
         header = "Adds a predicted label to every row.",
         description =
                 "Classifies each text as a whole, and writes one row per input row, in the same order. Use it with a"
-                        + " model that 'train' made from your own labels.",
+                        + " model that 'train' made from your own labels. Rows that are paragraphs of articles are"
+ + " classified in their context, as in 'evaluate'.",
         footer = """
 
                 Tables keep their columns and get parasift_label and parasift_probability. JSON keeps its fields and gets \
@@ -84,6 +87,9 @@ public final class PredictCommand extends BaseCommand {
 
     private final Notices notices = new Notices();
 
+    /** The number of texts that were classified without an article around them. */
+    private long separateTexts;
+
     @Override
     protected void run() throws IOException {
         to = output.format(to, List.of(PredictedRows.Form.TSV, PredictedRows.Form.JSONL, PredictedRows.Form.JSON));
@@ -91,13 +97,17 @@ public final class PredictCommand extends BaseCommand {
         check(
                 !allProbabilities || to != PredictedRows.Form.LABELS,
                 "--all-probabilities cannot be combined with --to labels");
-        check(
-                !input.joined() || input.article().isEmpty(),
-                "predict treats every row as a separate text; use classify for the paragraphs of articles");
         refuse("--templates", "applies to the lines of articles; use clean or classify");
         refuse("--drop-threshold", "does not change the label that predict writes; use clean or classify");
         input.readWholeRecords();
         TextPredictor predictor = TextPredictor.load(console, model);
+        check(
+                predictor.usesContext() || !input.joined() || input.article().isEmpty(),
+                "this model treats every row as a separate text; omit --article-column and --paragraph-column");
+        input.selectColumns(predictor.manifest(), spec, console);
+        if (predictor.usesContext()) {
+            input.readContext();
+        }
         PredictedRows.Options options = new PredictedRows.Options(
                 to, predictor.labels(), predictor.isMultiLabel(), separator, allProbabilities, csvSafe);
         Supplier<String> settings = () -> String.join(
@@ -149,7 +159,24 @@ public final class PredictCommand extends BaseCommand {
         });
         out.flush();
         console.tell(notices, 0);
+        warnAboutContext(predictor);
         run.sum();
+    }
+
+    /** Warns if a model that was trained on the paragraphs of articles got separate texts. */
+    private void warnAboutContext(TextPredictor predictor) {
+        String trainingRows = predictor.manifest().get("data.rows");
+        boolean trainedOnTexts = trainingRows != null && trainingRows.equals(predictor.manifest().get("data.articles"));
+        if (separateTexts == 0 || trainedOnTexts || !predictor.usesContext()) {
+            return;
+        }
+        console.complain("the model uses the context of a paragraph, but the input lacks usable article and paragraph"
+                + " columns for " + Figures.count(separateTexts, "text") + ", so the labels may differ from those that"
+                + " evaluate scores with them (see --article-column and --paragraph-column)");
+        if (predictor.findsBoilerplate()) {
+            console.complain("predict scores each text as one paragraph; to find the boilerplate in articles, use clean"
+                    + " or classify" + (model.isBuiltIn() ? ", and to use your own model, add -m" : ""));
+        }
     }
 
     /** Collects the warnings about a text. */
@@ -158,6 +185,8 @@ public final class PredictCommand extends BaseCommand {
         if (text.article().paragraphs().isEmpty()) {
             String result = allProbabilities ? "the prediction has no evidence" : "the label is empty";
             notices.add("a blank text, so " + result, file + " (id " + text.id() + ")");
+        } else if (text.origin().paragraphs().isEmpty()) {
+            separateTexts++;
         }
         boolean guessedText = input.from().isEmpty() && text.origin().format() == Format.TEXT;
         if (guessedText && text.article().text().contains("\n")) {
@@ -170,15 +199,16 @@ public final class PredictCommand extends BaseCommand {
     /** Predicts on a worker thread. A table row is formatted later, in input order. */
     private Supplier<String> record(Document document, TextPredictor predictor, PredictedRows rows) {
         if (!(document instanceof Document.Text text)) {
-            return () -> rows.of((Document.Failed) document);
+            return () -> rows.of(RowInContext.ownRow((Document.Failed) document));
         }
         // With --all-probabilities a blank text gets the prior, because the Python package needs a class for every row.
         boolean unlabelled = text.article().paragraphs().isEmpty() && !allProbabilities;
         PredictedRows.Result result = unlabelled ? PredictedRows.Result.NONE : predictor.predict(text);
+        Document.Text row = RowInContext.of(text).map(RowInContext::row).orElse(text);
         if (rows.isTable()) {
-            return () -> rows.of(text, result);
+            return () -> rows.of(row, result);
         }
-        String line = rows.of(text, result);
+        String line = rows.of(row, result);
         return () -> line;
     }
 }

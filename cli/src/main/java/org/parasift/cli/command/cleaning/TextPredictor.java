@@ -2,17 +2,20 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.Link;
-import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
+import org.parasift.features.FeatureFamily;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
+import org.parasift.train.eval.Evaluation;
 
 /** Predicts the labels of whole texts, with either kind of model. Thread-safe. */
 sealed interface TextPredictor {
@@ -22,12 +25,8 @@ sealed interface TextPredictor {
         if (multiLabel.isPresent()) {
             return new MultiLabel(multiLabel.get());
         }
-        Model model = option.read(console);
-        if (model.link() == Link.EITHER) {
-            console.complain("predict scores each text as one paragraph; to find the boilerplate in articles, use clean"
-                    + " or classify" + (option.isBuiltIn() ? ", and to use your own model, add -m" : ""));
-        }
-        return new SingleLabel(ParagraphClassifier.of(model));
+        ParagraphClassifier classifier = ParagraphClassifier.of(option.read(console));
+        return new SingleLabel(classifier, new ArticlePredictions(classifier));
     }
 
     /** Returns all labels of the model. */
@@ -35,13 +34,46 @@ sealed interface TextPredictor {
 
     boolean isMultiLabel();
 
+    Map<String, String> manifest();
+
+    /** Returns whether the model finds boilerplate, as the built-in one does. */
+    default boolean findsBoilerplate() {
+        return false;
+    }
+
+    /** Returns whether the other paragraphs of its article can change the label of a row. */
+    default boolean usesContext() {
+        return false;
+    }
+
     /** Returns a short string that identifies the model. */
     String fingerprint();
 
-    /** Predicts the labels of a record that was read as one paragraph, or that is blank. */
+    /** Predicts the labels of a record that was read as one paragraph or in its context, or that is blank. */
     PredictedRows.Result predict(Document.Text text);
 
-    record SingleLabel(ParagraphClassifier classifier) implements TextPredictor {
+    record SingleLabel(ParagraphClassifier classifier, ArticlePredictions articles) implements TextPredictor {
+        @Override
+        public Map<String, String> manifest() {
+            return classifier.model().manifest();
+        }
+
+        @Override
+        public boolean findsBoilerplate() {
+            return classifier.model().link() == Link.EITHER;
+        }
+
+        @Override
+        public boolean usesContext() {
+            return findsBoilerplate()
+                    || manifest().containsKey(Evaluation.SKETCHES)
+                    || !classifier.model().recipe().families().stream().allMatch(SingleLabel::needsOnlyText);
+        }
+
+        private static boolean needsOnlyText(FeatureFamily family) {
+            return family instanceof FeatureFamily.Bag || family instanceof FeatureFamily.Vectors || family instanceof FeatureFamily.Shape;
+        }
+
         @Override
         public List<String> labels() {
             return classifier.model().labels();
@@ -60,12 +92,17 @@ sealed interface TextPredictor {
         @Override
         public PredictedRows.Result predict(Document.Text text) {
             Verdict verdict =
-                    text.configure(classifier).classifyText(text.article().text());
+                    RowInContext.of(text).map(articles::of).orElseGet(() -> text.configure(classifier).classifyText(text.article().text()));
             return new PredictedRows.Result(List.of(verdict.label()), verdict::probability);
         }
     }
 
     record MultiLabel(MultiLabelClassifier classifier) implements TextPredictor {
+        @Override
+        public Map<String, String> manifest() {
+            return classifier.manifest();
+        }
+
         @Override
         public List<String> labels() {
             return classifier.labels();

@@ -1,14 +1,25 @@
 package org.parasift.cli.command.options;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
+import org.parasift.cli.internal.columns.InputTables;
+import org.parasift.cli.internal.columns.ModelColumns;
 import org.parasift.cli.output.Console;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.read.LineBatches;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.LookAhead;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,6 +27,7 @@ import picocli.CommandLine.Parameters;
 public final class InputOptions extends ArticleOptions {
     private static final long serialVersionUID = 1;
     private static final long HEAP_PER_THREAD = 64 << 20;
+    private static final int EXAMINED_BYTES = 1 << 20;
 
     @Parameters(
             arity = "1..*",
@@ -41,7 +53,11 @@ public final class InputOptions extends ArticleOptions {
     public boolean emptyRows;
 
     private boolean onePerRecord;
+    private boolean inContext;
     private boolean markdown;
+
+    /** Standard input, once its first line has been examined. */
+    private transient @Nullable LookAhead examined;
 
     /** Sets whether HTML is read with the structure that Markdown output requires. */
     public void readForMarkdown(boolean value) {
@@ -54,13 +70,45 @@ public final class InputOptions extends ArticleOptions {
         emptyRows = true;
     }
 
+    /** Selects the training columns that a manifest lists, if the input has them and the command names no others. */
+    public void selectColumns(Map<String, String> manifest, CommandSpec command, Console console) throws IOException {
+        Map<Field, String> requested = Map.of(Field.TEXT, text, Field.ARTICLE, article(), Field.PARAGRAPH, paragraph());
+        ModelColumns columns = new ModelColumns(manifest, command, requested);
+        if (columns.isEmpty() || !InputTables.mayHaveColumns(from())) {
+            return;
+        }
+        List<TableSource> tables = new ArrayList<>(InputTables.files(names(), readOptions()));
+        if (names().contains(Documents.STANDARD_INPUT)) {
+            LookAhead in = new LookAhead(console.in(), EXAMINED_BYTES, head -> head[head.length - 1] == '\n');
+            examined = in;
+            tables.add(InputTables.of("standard input", () -> new ByteArrayInputStream(in.head()), readOptions()));
+        }
+        select(columns.select(tables, console));
+    }
+
+    /** Adds its article to each {@linkplain #readWholeRecords whole record} that is a paragraph. */
+    public void readContext() throws IOException {
+        // Other input keeps its options, which are part of the checkpoint of an interrupted run.
+        inContext = !article().isEmpty()
+                && (joined() || InputTables.mayHaveParagraphRows(names(), super.readOptions().withRowsInContext(true)));
+    }
+
+    /** Returns standard input from its first byte. */
+    public InputStream standardInput(Console console) {
+        return examined == null ? console.in() : examined;
+    }
+
     @Override
     public ReadOptions readOptions() {
         ReadOptions options = super.readOptions()
                 .withLargestRatio(Math.max(1, largestRatio))
                 .withEmptyRows(emptyRows)
                 .withMarkdown(markdown);
-        return onePerRecord ? options.withWhole(true).withArticle("").withBlankRows(true) : options;
+        if (!onePerRecord) {
+            return options;
+        }
+        ReadOptions rows = options.withWhole(true).withBlankRows(true);
+        return inContext ? rows.withJoined(true).withRowsInContext(true) : rows.withArticle("");
     }
 
     /** Returns the number of threads, at least 1. */
@@ -79,7 +127,7 @@ public final class InputOptions extends ArticleOptions {
     }
 
     public Documents open(Console console) throws IOException {
-        return Documents.open(names(), readOptions(), console.in());
+        return Documents.open(names(), readOptions(), standardInput(console));
     }
 
     public boolean isLines() {

@@ -42,6 +42,9 @@ final class Records extends DocumentReader {
     private final Format format;
     private boolean ended;
 
+    /** Null unless {@link ReadOptions#rowsInContext} is set. */
+    private final @Nullable ContextBuffer context;
+
     /** The start of the id of a record that has none. Partitions have files of the same name, so it has their folders. */
     private final String idPrefix;
 
@@ -73,6 +76,7 @@ final class Records extends DocumentReader {
         this.markup = markup;
         this.articles = emptyArticles(options);
         this.format = format;
+        this.context = options.rowsInContext() ? new ContextBuffer(HELD, options, InputFiles.shown(name), notices) : null;
         boolean partitioned = format == Format.PARQUET || !partition.columns().isEmpty();
         this.idPrefix = (partitioned ? partition.folders() : "") + InputFiles.id(name) + ":";
         if (partitioned && format != Format.PARQUET) {
@@ -87,6 +91,9 @@ final class Records extends DocumentReader {
 
     @Override
     public @Nullable Document next() throws IOException {
+        if (context != null) {
+            return nextRow(context);
+        }
         while (waiting == null && !ended && !articles.isFull() && heldBytes <= 2 * HELD + options.largestRecord()) {
             DataRecord record = reader.next();
             if (record == null) {
@@ -110,6 +117,18 @@ final class Records extends DocumentReader {
         Document next = waiting;
         waiting = null;
         return next;
+    }
+
+    private @Nullable Document nextRow(ContextBuffer buffer) throws IOException {
+        while (!ended && buffer.needsMore()) {
+            DataRecord record = reader.next();
+            if (record == null) {
+                ended = true;
+            } else {
+                buffer.add(record, text(record), reader);
+            }
+        }
+        return buffer.remove();
     }
 
     private void hold(DataRecord record) {

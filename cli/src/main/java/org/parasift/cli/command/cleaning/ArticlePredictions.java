@@ -1,0 +1,46 @@
+package org.parasift.cli.command.cleaning;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Verdict;
+import org.parasift.io.document.Document;
+import org.parasift.io.internal.read.RowInContext;
+import org.parasift.text.Article;
+
+/** Classifies an article once for all of its rows, and forgets it after the last. Thread-safe. */
+final class ArticlePredictions {
+    private final ParagraphClassifier classifier;
+    private final IdentityHashMap<Article, Pending> pending = new IdentityHashMap<>();
+
+    private final class Pending {
+        private int rowsSeen;
+        private @Nullable List<Verdict> verdicts;
+
+        synchronized List<Verdict> verdicts(Document.Text article) {
+            if (verdicts == null) {
+                verdicts = article.configure(classifier).classify(article.article());
+            }
+            return verdicts;
+        }
+    }
+
+    ArticlePredictions(ParagraphClassifier classifier) {
+        this.classifier = classifier;
+    }
+
+    /** Returns the prediction for a row, which is the one that {@code evaluate} scores. */
+    Verdict of(RowInContext row) {
+        return take(row.article().article()).verdicts(row.article()).get(row.paragraph());
+    }
+
+    private synchronized Pending take(Article article) {
+        Pending own = pending.computeIfAbsent(article, first -> new Pending());
+        own.rowsSeen++;
+        if (own.rowsSeen == article.paragraphs().size()) {
+            pending.remove(article);
+        }
+        return own;
+    }
+}

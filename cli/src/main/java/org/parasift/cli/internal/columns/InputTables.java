@@ -1,0 +1,68 @@
+package org.parasift.cli.internal.columns;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.TableSource;
+import org.parasift.io.internal.read.FolderFiles;
+import org.parasift.io.internal.read.InputFiles;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.Notices;
+
+/** Lists the inputs of a command whose columns can be examined before they are read. */
+public final class InputTables {
+    private static final Set<Format> WITH_COLUMNS = Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
+
+    /** The number of files that represent a folder. */
+    private static final int PER_FOLDER = 20;
+
+    private InputTables() {}
+
+    /** Returns whether a format is unknown or has columns. */
+    public static boolean mayHaveColumns(Optional<Format> format) {
+        return format.map(WITH_COLUMNS::contains).orElse(true);
+    }
+
+    /** Returns whether a file has paragraph rows, or a pipe may have. */
+    public static boolean mayHaveParagraphRows(List<String> names, ReadOptions options) throws IOException {
+        Map<Field, String> columns = options.ofRecords("", false).fields().names();
+        return mayHaveColumns(options.format())
+                && (names.stream().anyMatch(InputTables::isPipe) || files(names, options).stream().anyMatch(file -> file.hasParagraphRows(columns)));
+    }
+
+    private static boolean isPipe(String name) {
+        return name.equals(InputFiles.STANDARD_INPUT) || !(Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name)));
+    }
+
+    /** Returns the regular files among the inputs, and the first tables of each folder. */
+    public static List<TableSource> files(List<String> names, ReadOptions options) throws IOException {
+        List<String> files = new ArrayList<>();
+        for (String name : names) {
+            if (isPipe(name)) {
+                continue;
+            }
+            if (Files.isDirectory(Path.of(name))) {
+                FolderFiles.entries(name, options.format(), new Notices()).stream()
+                        .map(FolderFiles.Entry::name)
+                        .filter(file -> mayHaveColumns(options.format().or(() -> Format.of(file))))
+                        .limit(PER_FOLDER)
+                        .forEach(files::add);
+            } else {
+                files.add(name);
+            }
+        }
+        return files.stream().map(file -> of(file, () -> Files.newInputStream(Path.of(file)), options)).toList();
+    }
+
+    /** Describes one input; {@code name} is for messages. */
+    public static TableSource of(String name, TableSource.Bytes bytes, ReadOptions options) {
+        return new TableSource(name, bytes, options.encoding(), options.format().map(Format.JSONL::equals), options.largestRecord());
+    }
+}

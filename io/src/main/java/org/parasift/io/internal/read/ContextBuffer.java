@@ -1,0 +1,136 @@
+package org.parasift.io.internal.read;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.io.ArticleRows;
+import org.parasift.train.io.DataReader;
+import org.parasift.train.io.DataRecord;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
+import org.parasift.train.io.TableRow;
+
+/**
+ * Holds rows until their articles are complete, and returns them in file order as {@link RowInContext}. The rows of an
+ * article that cannot be put together stay separate texts. Not thread-safe.
+ */
+final class ContextBuffer {
+    /** The estimated memory of a row besides its values, in chars. */
+    private static final int OVERHEAD = 200;
+
+    private final long capacity;
+    private final boolean inOrder;
+    private final String file;
+    private final Notices notices;
+    private final ArticleRows articles;
+    private final Deque<Slot> slots = new ArrayDeque<>();
+
+    /** The rows of each unfinished article, in file order. */
+    private final Map<String, List<Slot>> unfinished = new HashMap<>();
+
+    private String lastArticle = "";
+    private long size;
+
+    private static final class Slot {
+        final DataRecord record;
+        final long size;
+        Document document;
+        boolean waits;
+
+        Slot(DataRecord record, Document document, long size) {
+            this.record = record;
+            this.document = document;
+            this.size = size;
+        }
+    }
+
+    /** Creates a buffer for {@code capacity} chars; {@code file} is for messages. */
+    ContextBuffer(long capacity, ReadOptions options, String file, Notices notices) {
+        this.capacity = capacity;
+        this.inOrder = options.paragraph().isEmpty();
+        this.file = file;
+        this.notices = notices;
+        this.articles = new ArticleRows(Long.MAX_VALUE, options.largestRecord(), inOrder);
+    }
+
+    /** Adds the record that a reader has just returned, with its document as a separate text. */
+    void add(DataRecord record, Document document, DataReader reader) {
+        long chars = reader.row().map(TableRow::size).orElse(0L) + record.source().length();
+        Slot slot = new Slot(record, document, chars + OVERHEAD);
+        slots.add(slot);
+        size += slot.size;
+        boolean hasPlace = inOrder || !record.text(Field.PARAGRAPH).isBlank();
+        if (reader.inArticles() && hasPlace) {
+            slot.waits = true;
+            articles.add(record);
+            lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
+            unfinished.computeIfAbsent(lastArticle, name -> new ArrayList<>()).add(slot);
+        }
+    }
+
+    /** Returns whether more rows should be added, if there are any, before the first is removed. */
+    boolean needsMore() {
+        return slots.isEmpty() || (slots.element().waits && size <= capacity);
+    }
+
+    /** Removes the first row, or returns null if there is none. */
+    @Nullable
+    Document remove() {
+        Slot first = slots.poll();
+        if (first == null) {
+            return null;
+        }
+        if (first.waits) {
+            finish(Objects.requireNonNull(articles.remove()));
+        }
+        size -= first.size;
+        return first.document;
+    }
+
+    private void finish(ArticleRows.Rows rows) {
+        List<Slot> inFileOrder = Objects.requireNonNull(unfinished.remove(rows.article()));
+        IdentityHashMap<DataRecord, Slot> byRecord = new IdentityHashMap<>();
+        for (Slot slot : inFileOrder) {
+            slot.waits = false;
+            byRecord.put(slot.record, slot);
+        }
+        try {
+            List<Slot> paragraphs = rows.records().stream()
+                    .filter(record -> !text(record).isEmpty())
+                    .map(byRecord::get)
+                    .toList();
+            join(rows.article(), inFileOrder.get(0), paragraphs);
+        } catch (MalformedDataException e) {
+            notices.add("the rows of this article are read as separate texts", file + ":" + e.line() + ": " + e.getMessage());
+        }
+    }
+
+    private static void join(String id, Slot first, List<Slot> paragraphs) {
+        if (paragraphs.isEmpty() || !(first.document instanceof Document.Text firstRow)) {
+            return;
+        }
+        List<String> texts = paragraphs.stream().map(slot -> text(slot.record)).toList();
+        Document.Text article = new Document.Text(id, Article.of(id, texts), firstRow.origin());
+        for (int i = 0; i < paragraphs.size(); i++) {
+            Slot slot = paragraphs.get(i);
+            if (slot.document instanceof Document.Text row) {
+                slot.document = new RowInContext(row, article, i).toDocument();
+            }
+        }
+    }
+
+    private static String text(DataRecord record) {
+        return ParagraphSplitter.trim(record.text(Field.TEXT));
+    }
+}
