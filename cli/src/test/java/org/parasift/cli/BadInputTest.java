@@ -116,7 +116,7 @@ class BadInputTest {
             value = {
                 "label,text␊spam,\"Buy => bad.csv:2: a quoted value that never ends",
                 "label,text␊spam,a,b␊ => bad.csv:2: 3 columns (expected 2, as in the header)",
-                "label,words␊spam,a␊ => bad.csv:1: no column 'text'",
+                "label,words␊spam,7␊ => bad.csv:1: no column 'text'",
                 "label,text␊spam,a␊spam,b␊ => bad.csv: only one label, 'spam'",
                 "label,text␊spam,a␊,b␊ => bad.csv:3: no label",
                 "article,paragraph,label,text␊a,0,spam,x␊a,0,ham,y␊ => bad.csv:3: paragraph 0 of article 'a' a second time",

@@ -12,6 +12,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.columns.TrainingColumns;
 
 /** Describes how a model was trained: data, settings, versions and scores. It contains no times, paths or machine details. */
 final class TrainingManifest {
@@ -62,6 +63,7 @@ final class TrainingManifest {
         if (severalLines > corpus.counted().size() / 10) {
             manifest.put(SEVERAL_LINES, Long.toString(severalLines));
         }
+        corpus.notices().namedCharset().ifPresent(name -> manifest.put(TrainingColumns.ENCODING, name));
         if (corpus.replaced() > 0) {
             manifest.put("data.replacedSequences", Long.toString(corpus.replaced()));
         }

@@ -105,6 +105,11 @@ public class ReadingOptions implements Serializable {
         }
     }
 
+    /** Sets the charset, as if it had been given as an option. */
+    protected void selectEncoding(Charset charset) {
+        encoding = charset.name();
+    }
+
     public Optional<Format> from() {
         return Optional.ofNullable(from);
     }

@@ -73,11 +73,11 @@ final class JsonMembers {
         for (Map.Entry<String, JsonNode> member : object.properties()) {
             String path = prefix + member.getKey();
             JsonNode value = member.getValue();
-            if (value.isObject() && depth < MAX_DEPTH) {
-                add(value, path + ".", depth + 1, values);
-            }
             if (!value.isObject() || isScores(value)) {
                 values.put(path, value.isContainerNode() ? value.toString() : value.asText(""));
+            }
+            if (value.isObject() && depth < MAX_DEPTH) {
+                add(value, path + ".", depth + 1, values);
             }
         }
     }

@@ -1,11 +1,13 @@
 package org.parasift.train.io;
 
 import java.io.Serializable;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Collects warnings by kind, so that each is reported once rather than for every record. Not thread-safe. */
@@ -16,6 +18,7 @@ public final class Notices implements Serializable {
 
     private final LinkedHashMap<String, Places> byKind = new LinkedHashMap<>();
     private final LinkedHashMap<String, Long> skipped = new LinkedHashMap<>();
+    private @Nullable String namedCharset;
 
     private static final class Places implements Serializable {
         private static final long serialVersionUID = 1;
@@ -42,6 +45,16 @@ public final class Notices implements Serializable {
     /** {@return the number of skipped records by cause} */
     public Map<String, Long> skipped() {
         return Collections.unmodifiableMap(skipped);
+    }
+
+    /** Notes the charset that the user named for the input. It causes no warning. */
+    public void readAs(Charset charset) {
+        namedCharset = charset.name();
+    }
+
+    /** {@return the name of the charset that was noted with {@link #readAs}} */
+    public Optional<String> namedCharset() {
+        return Optional.ofNullable(namedCharset);
     }
 
     /** Merges the warnings of another reader. */

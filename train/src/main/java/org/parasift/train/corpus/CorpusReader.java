@@ -53,6 +53,7 @@ public final class CorpusReader {
     private CorpusReader(CorpusOptions options, LabelledRows.Kind kind) {
         this.options = options;
         this.kind = kind;
+        options.encoding().ifPresent(notices::readAs);
     }
 
     /** Reads a file or folder. */

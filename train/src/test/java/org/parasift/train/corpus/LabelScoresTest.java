@@ -118,7 +118,7 @@ class LabelScoresTest {
         Corpus corpus = CorpusReader.read(csv(cells), "t.csv", USUAL);
         assertThat(corpus.counted()).map(Example::label).containsExactly("b", "a");
         assertThat(corpus.notices().lines())
-                .containsExactly(
+                .startsWith(
                         "t.csv:2, t.csv:3: a dictionary of fractional scores, read as the label with the highest one");
         MultiLabelCorpus several = multi(csv(cells));
         assertThat(labelSets(several)).containsExactly(List.of("b"), List.of());

@@ -94,10 +94,19 @@ public final class DataOptions extends ReadingOptions {
         if (input.isEmpty()) {
             return read(console, data).trainable();
         }
-        Corpus corpus = input.get().read((in, name, options) -> CorpusReader.read(in, name, options).trainable());
+        Corpus corpus = input.get().read((in, name, options) -> trainable(console, CorpusReader.read(in, name, options)));
         select(input.get().columns());
         report(console, corpus);
         return corpus;
+    }
+
+    private static Corpus trainable(Console console, Corpus corpus) {
+        try {
+            return corpus.trainable();
+        } catch (InputException e) {
+            corpus.notices().lines().forEach(console::complain); // skipped rows may be the cause
+            throw e;
+        }
     }
 
     /** Reads data to test a model on, with the training columns that its manifest lists. */

@@ -84,6 +84,7 @@ public final class InputOptions extends ArticleOptions {
             tables.add(InputTables.of("standard input", () -> new ByteArrayInputStream(in.head()), readOptions()));
         }
         select(columns.select(tables, console));
+        columns.encoding(tables, console).ifPresent(this::selectEncoding);
     }
 
     /** Adds its article to each {@linkplain #readWholeRecords whole record} that is a paragraph. */

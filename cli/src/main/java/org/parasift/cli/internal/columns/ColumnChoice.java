@@ -69,7 +69,7 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
         return texts.size() == 1
                 && labels.size() == 1
                 && missing.stream().allMatch(field -> plan.column(field).equals(field.usual()))
-                && (!missing.contains(Field.LABEL) || survey.columns().size() == 2 || !ColumnCandidates.isMetadata(labels.get(0)));
+                && (!missing.contains(Field.LABEL) || !ColumnCandidates.isMetadata(labels.get(0)));
     }
 
     private List<Field> missing() {
@@ -114,6 +114,9 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
             lines.add("No column looks like a label. If the file has none, add labels with 'parasift label'.");
         } else {
             list(lines, "The label can be in:", labels, ColumnChoice::commonestLabels);
+            if (labels.stream().allMatch(ColumnCandidates::isMetadata)) {
+                lines.add("If the file has no labels, add them with 'parasift label'.");
+            }
         }
         return lines;
     }

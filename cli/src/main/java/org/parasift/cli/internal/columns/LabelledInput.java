@@ -33,7 +33,7 @@ public final class LabelledInput {
     private static final int MAX_HELD = (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     /** The options of {@code train}, besides those for reading, that are certain to apply with {@code --multi-label}. */
-    private static final Set<String> FOR_ANY_MODEL = Set.of("--output", "--seed");
+    private static final Set<String> FOR_ANY_MODEL = Set.of("--output", "--seed", "--recipe", "--vectors", "--from-scratch");
 
     private final Console console;
     private final CommandSpec command;
@@ -75,7 +75,9 @@ public final class LabelledInput {
     /** Reads the data to test a model instead, with the columns that its manifest lists. */
     public void forModel(Map<String, String> manifest) {
         training = false;
-        plan = plan.with(new ModelColumns(manifest, command, plan.columns()).select(List.of(source), console));
+        ModelColumns columns = new ModelColumns(manifest, command, plan.columns());
+        plan = plan.with(columns.select(List.of(source), console));
+        plan = columns.encoding(List.of(source), console).map(plan::withEncoding).orElse(plan);
     }
 
     /** Returns the columns in use, which {@link #read} may change. */
@@ -123,7 +125,9 @@ public final class LabelledInput {
             List<Remedy> remedies = new RemedySearch(source, plan, training).run().orElse(List.of());
             advice.addAll(suggest("Check the columns in this command, and run it:", columns, remedies));
         }
-        throw new AdviceException(source.name() + ": " + choice.problem(), advice, failure);
+        String message = String.valueOf(failure.getMessage());
+        boolean ambiguous = message.contains("(expected one; see --");
+        throw new AdviceException(ambiguous ? message : source.name() + ": " + choice.problem(), advice, failure);
     }
 
     private RuntimeException withRemedies(InputException failure, Map<Field, String> columns) throws IOException {

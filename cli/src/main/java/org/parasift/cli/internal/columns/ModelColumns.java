@@ -1,5 +1,6 @@
 package org.parasift.cli.internal.columns;
 
+import java.nio.charset.Charset;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import org.parasift.io.internal.columns.ColumnSurvey;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.io.Charsets;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,23 +28,37 @@ public final class ModelColumns {
     /** Whether the training table was read by column numbers. */
     private final boolean numbered;
 
+    /** Whether it was read as windows-1252, and the command names no charset. */
+    private final boolean western;
+
     /** Takes from a manifest those of the {@code requested} columns for which the command has no option. */
     public ModelColumns(Map<String, String> manifest, CommandSpec command, Map<Field, String> requested) {
         this.requested = requested;
         this.recorded = TrainingColumns.in(manifest);
         this.numbered = isNumber(recorded.getOrDefault(Field.TEXT, ""));
+        this.western = Charsets.WINDOWS_1252.name().equals(manifest.get(TrainingColumns.ENCODING))
+                && !command.commandLine().getParseResult().hasMatchedOption("--encoding");
         recorded.keySet().removeIf(field -> !requested.containsKey(field)
                 || command.commandLine().getParseResult().hasMatchedOption(optionName(field)));
     }
 
     /** Returns whether there is nothing to look for. */
     public boolean isEmpty() {
-        return recorded.isEmpty();
+        return recorded.isEmpty() && !western;
+    }
+
+    /** Returns and reports the charset of the training run if all files seem to have it. Only one can be recognized. */
+    public Optional<Charset> encoding(List<TableSource> files, Console console) {
+        if (!western || files.isEmpty() || !files.stream().allMatch(TableSource::seemsWestern)) {
+            return Optional.empty();
+        }
+        console.complain(files.get(0).name() + ": not UTF-8, read as windows-1252 like the model's training data (see --encoding)");
+        return Optional.of(Charsets.WINDOWS_1252);
     }
 
     /** Returns the columns of the training run that all files have, and reports them. */
     public Map<Field, String> select(List<TableSource> files, Console console) {
-        if (isEmpty() || files.isEmpty()) {
+        if (recorded.isEmpty() || files.isEmpty()) {
             return Map.of();
         }
         String name = files.get(0).name();

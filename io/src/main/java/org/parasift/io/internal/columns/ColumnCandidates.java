@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.parasift.train.io.FieldNames;
 
 /**
@@ -20,6 +21,7 @@ public final class ColumnCandidates {
     /** Up to this many recurring values are the answers to a question, however long they are. */
     private static final int MAX_ANSWERS = 12;
 
+    private static final int MAX_NAME_WORDS = 4;
     private static final Pattern WORD_BOUNDARY = Pattern.compile("\\P{L}+|(?<=\\p{Ll})(?=\\p{Lu})");
 
     private static final Set<String> TEXT = names("""
@@ -41,6 +43,9 @@ public final class ColumnCandidates {
     private static final Set<String> ORIGIN = names("""
             source site outlet author user username speaker annotator worker coder rater lang language country city \
             region location timezone channel status state golden file filename page batch set keyword note notes""");
+
+    /** What rows are, or are part of. */
+    private static final Set<String> UNITS = names("doc document article story speech sent para line row unit item task");
 
     private ColumnCandidates() {}
 
@@ -86,7 +91,7 @@ public final class ColumnCandidates {
     }
 
     private static boolean canBeLabel(ColumnProfile column, long rows) {
-        if (isNamed(column, BOOKKEEPING) && !isNamed(column, LABEL) && !isNamed(column, TASK)) {
+        if (isBookkeeping(column)) {
             return false;
         }
         boolean constant = column.distinct() == 1 && column.filled() == rows;
@@ -99,6 +104,16 @@ public final class ColumnCandidates {
             case FRACTION -> isAnswers(column) && !words(column.name()).contains("confidence");
             case REFERENCE -> false;
         };
+    }
+
+    /** An id may be the code of a class, as {@code frame_id} is, and a question may contain any word. */
+    private static boolean isBookkeeping(ColumnProfile column) {
+        List<String> words = words(column.name());
+        boolean mayBeCode = words.size() > 1
+                && words.contains("id")
+                && Stream.of(UNITS, TEXT, ORIGIN).noneMatch(names -> isNamed(column, names));
+        return isNamed(column, BOOKKEEPING)
+                && !(mayBeCode || words.size() > MAX_NAME_WORDS || isNamed(column, LABEL) || isNamed(column, TASK));
     }
 
     /** Prefers a telling name, a value in every row, few labels, and no label that nearly every row has. */

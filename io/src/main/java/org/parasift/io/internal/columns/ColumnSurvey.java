@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.DataReader;
 import org.parasift.train.io.DataRecord;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
 
 /** The columns of a table, or the fields of JSON records, with statistics of their values. */
@@ -76,7 +78,7 @@ public final class ColumnSurvey {
         List<List<String>> current = new ArrayList<>();
         String sheet = "";
         long chars = 0;
-        while (longest.size() < SAMPLE_ROWS && chars < SAMPLE_CHARS && reader.next() != null) {
+        while (longest.size() < SAMPLE_ROWS && chars < SAMPLE_CHARS && next(reader) != null) {
             if (!sheet.equals(reader.place(0))) {
                 sheet = reader.place(0);
                 current = new ArrayList<>();
@@ -95,12 +97,21 @@ public final class ColumnSurvey {
         }
         hasHeader = !reader.header().get().isAbsent();
         separator = reader.header().get().separator();
-        for (DataRecord record = reader.next(); record != null && rows < limit; record = reader.next()) {
+        for (DataRecord record = next(reader); record != null && rows < limit; record = next(reader)) {
             if (record.wrong().isEmpty()) {
                 add(values(reader.row().orElseThrow()));
             }
         }
         return this;
+    }
+
+    /** Ends at the place from which a file cannot be read, because the rows before it still show the columns. */
+    private static @Nullable DataRecord next(DataReader reader) throws IOException {
+        try {
+            return reader.next();
+        } catch (MalformedDataException e) {
+            return null;
+        }
     }
 
     /** A column whose name is blank or repeated is selected by its position. */

@@ -9,6 +9,9 @@ import org.parasift.train.io.Field;
 
 /** Stores the columns of a training run in the model's manifest, so that other commands can read the same ones. */
 public final class TrainingColumns {
+    /** The manifest key of the charset, if the user named one. */
+    public static final String ENCODING = "data.encoding";
+
     private static final String PREFIX = "data.column.";
 
     private TrainingColumns() {}
