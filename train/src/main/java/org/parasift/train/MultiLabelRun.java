@@ -176,8 +176,9 @@ public final class MultiLabelRun {
                         .rescaled(calibration.slope(), calibration.offsets()[label]))
                 .toList();
         SparseWeights weights = SparseWeights.of(fit.keys(), calibrated);
-        SortedMap<String, String> manifest =
-                TrainingColumns.addTo(TrainingManifest.ofMultiLabel(corpus, split, best.scores(), recipe, candidate.trainer(), seed), corpus.columns());
+        SortedMap<String, String> manifest = TrainingColumns.addTo(
+                TrainingManifest.ofMultiLabel(corpus, split, best.scores(), recipe, candidate.trainer(), seed),
+                corpus.columns());
         manifest.put("weights", Integer.toString(weights.size()));
         manifest.putAll(fit.provenance());
         return new MultiLabelModel(

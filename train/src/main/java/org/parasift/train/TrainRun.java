@@ -230,7 +230,8 @@ public final class TrainRun {
     /** Writes the model, its manifest and its metrics. */
     static Result write(Corpus corpus, TrainedModel trained, Settings settings, Consumer<ObjectNode> moreMetrics)
             throws IOException {
-        SortedMap<String, String> manifest = TrainingColumns.addTo(trained.model().manifest(), settings.columns());
+        SortedMap<String, String> manifest =
+                TrainingColumns.addTo(trained.model().manifest(), settings.columns());
         Model model = trained.model().withManifest(manifest);
         if (manifest.containsKey("base")) {
             // The sketches of the base model's thousands of articles stay in the model file.

@@ -32,7 +32,8 @@ public final class ScoreTable {
                 "accuracy " + withInterval(scores.accuracy(), scores.intervals().get("accuracy"))
                         + ", macro F1 "
                         + withInterval(scores.macroF1(), scores.intervals().get("macroF1"))
-                        + (ofSpam ? "\naverage precision " : "\nmacro average precision ") + Figures.score(scores.averagePrecision())
+                        + (ofSpam ? "\naverage precision " : "\nmacro average precision ")
+                        + Figures.score(scores.averagePrecision())
                         + ", Brier score " + Figures.score(scores.brier())
                         + ", calibration error " + Figures.score(scores.ece()) + "\n\n");
         confusion(text, scores);

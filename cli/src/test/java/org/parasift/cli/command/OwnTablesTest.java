@@ -81,23 +81,31 @@ class OwnTablesTest {
     void columnsAreFoundInStandardInput() throws IOException {
         String table = Files.readString(write("a.csv", "Type,Quote", "LABEL,TEXT"));
         Run.in(root, table, "train", "-", "--recipe", "words", "-o", model()).succeeded();
-        assertThat(Run.in(root, table, "predict", "-", "-m", model(), "--to", "labels").out()).isEqualTo(labels());
+        assertThat(Run.in(root, table, "predict", "-", "-m", model(), "--to", "labels")
+                        .out())
+                .isEqualTo(labels());
     }
 
     @Test
     void aColumnNumberFollowsTheTextWhenTheLabelsAreGone() throws IOException {
         train(write("a.tsv", "", "LABEL␉TEXT")).succeeded();
         assertThat(predict(write("b.tsv", "", "TEXT"))).isEqualTo(labels());
-        assertThat(predict(write("c.csv", "text,note", "TEXT,some other words ROW"))).isEqualTo(labels());
+        assertThat(predict(write("c.csv", "text,note", "TEXT,some other words ROW")))
+                .isEqualTo(labels());
     }
 
     @Test
     void evaluateScoresTheTrainingColumnUnlessAnotherIsNamed() throws IOException {
         Path file = write("a.csv", "text,label,agreed", "TEXT,0,LABEL");
-        run("train", file, "--label-column", "agreed", "--recipe", "words", "-o", model()).succeeded();
+        run("train", file, "--label-column", "agreed", "--recipe", "words", "-o", model())
+                .succeeded();
         assertModelReads(file);
-        assertThat(run("evaluate", file, "-m", model(), "--label-column", "label").out()).contains("accuracy 0.500");
-        assertThat(run("evaluate", write("b.csv", "text,label", "TEXT,LABEL"), "-m", model()).succeeded().err())
+        assertThat(run("evaluate", file, "-m", model(), "--label-column", "label")
+                        .out())
+                .contains("accuracy 0.500");
+        assertThat(run("evaluate", write("b.csv", "text,label", "TEXT,LABEL"), "-m", model())
+                        .succeeded()
+                        .err())
                 .contains("'agreed', which this file lacks");
     }
 
@@ -129,13 +137,18 @@ class OwnTablesTest {
 
     @Test
     void aListWithALabelPerLineIsAnArticle() throws IOException {
-        Path file = write("a.jsonl", "{\"id\": 1, \"text\": [\"Menu\"], \"labels\": [0]}", "{\"id\": ROW, \"text\": [\"TEXT\", \"\", \"Page ROW\"], \"labels\": [1, 0, 0]}");
+        Path file = write(
+                "a.jsonl",
+                "{\"id\": 1, \"text\": [\"Menu\"], \"labels\": [0]}",
+                "{\"id\": ROW, \"text\": [\"TEXT\", \"\", \"Page ROW\"], \"labels\": [1, 0, 0]}");
         assertThat(train(file).succeeded().out()).contains("31 articles", "61 paragraphs");
     }
 
     @Test
     void aTieOrAnUnannotatedTaskIsNoNegativeExample() throws IOException {
-        Path file = Files.writeString(root.resolve("a.json"), List.of(task("a,b", "b,a"), task("a", "a,b"), task()).toString());
+        Path file = Files.writeString(
+                root.resolve("a.json"),
+                List.of(task("a,b", "b,a"), task("a", "a,b"), task()).toString());
         MultiLabelCorpus corpus = MultiLabelCorpus.read(file);
         assertThat(corpus.size()).isEqualTo(1);
         assertThat(corpus.labels(0)).containsExactly("a", "b");
@@ -143,7 +156,8 @@ class OwnTablesTest {
 
     private static String task(String... answers) {
         List<String> annotations = Stream.of(answers)
-                .map(answer -> "{'result': [{'from_name': 'tags', 'type': 'choices', 'value': {'choices': ['" + answer.replace(",", "','") + "']}}]}")
+                .map(answer -> "{'result': [{'from_name': 'tags', 'type': 'choices', 'value': {'choices': ['"
+                        + answer.replace(",", "','") + "']}}]}")
                 .toList();
         return ("{'data': {'text': 'A text'}, 'annotations': " + annotations + "}").replace('\'', '"');
     }
@@ -156,7 +170,13 @@ class OwnTablesTest {
     private void runSuggestion(Run refusal) {
         assertThat(refusal.code()).isEqualTo(1);
         String command = refusal.err().substring(refusal.err().indexOf("  parasift train "));
-        run(Pattern.compile("'[^']*'|\\S+").matcher(command).results().skip(1).map(word -> word.group().replace("'", "")).toArray()).succeeded();
+        run(Pattern.compile("'[^']*'|\\S+")
+                        .matcher(command)
+                        .results()
+                        .skip(1)
+                        .map(word -> word.group().replace("'", ""))
+                        .toArray())
+                .succeeded();
     }
 
     private Path write(String name, String header, String row) throws IOException {
@@ -171,7 +191,10 @@ class OwnTablesTest {
                             .replace("ROW", Integer.toString(100 + i)))
                     .append('\n');
         }
-        return Files.writeString(root.resolve(name), table.toString().replace('␊', '\n').replace('␉', '\t'), StandardCharsets.ISO_8859_1);
+        return Files.writeString(
+                root.resolve(name),
+                table.toString().replace('␊', '\n').replace('␉', '\t'),
+                StandardCharsets.ISO_8859_1);
     }
 
     private static String labels() {

@@ -52,7 +52,10 @@ final class UnrelatedTexts {
         texts.put("single-gossip", GOSSIP);
         texts.put("single-notice", "Sign up for our newsletter to get the latest news in your inbox.");
 
-        texts.put("unclear", storyAround("Shares in the supermarket chain fell sharply after it reported lower profits for the quarter."));
+        texts.put(
+                "unclear",
+                storyAround(
+                        "Shares in the supermarket chain fell sharply after it reported lower profits for the quarter."));
         texts.put("quotation", storyAround("\"" + GOSSIP + "\""));
         texts.put("introduced", storyAround("The minister then read this message to the delegates:\n" + GOSSIP));
         texts.put("answer", storyAround("What did the ministers discuss after the talks?\n" + ADVERTISEMENT));

@@ -47,7 +47,8 @@ final class ArticleFields {
     private boolean areArticles(Map<Field, String> names) {
         return isAmbiguous(names)
                 && (options.apart()
-                        || (!options.fields().isWanted(Field.LABEL) && !options.fields().isWanted(Field.SITE)
+                        || (!options.fields().isWanted(Field.LABEL)
+                                && !options.fields().isWanted(Field.SITE)
                                 && FieldNames.plain(names.getOrDefault(Field.ARTICLE, ""))
                                         .matches(".*(url|link|uri|title|headline)")));
     }

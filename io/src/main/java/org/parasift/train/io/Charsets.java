@@ -60,7 +60,8 @@ public final class Charsets {
      * characters, as browsers do. Only the single-byte charsets of Windows change.
      */
     public static Charset withControls(Charset charset) {
-        boolean ofWindows = charset.name().startsWith("windows-125") || charset.name().equals("x-windows-874");
+        boolean ofWindows =
+                charset.name().startsWith("windows-125") || charset.name().equals("x-windows-874");
         return ofWindows ? WITH_CONTROLS.computeIfAbsent(charset, WindowsCharset::new) : charset;
     }
 

@@ -20,13 +20,17 @@ final class JsonMembers {
     private JsonMembers() {}
 
     /** Passes on the values of each readable record by path, such as {@code meta.topic}. */
-    static void read(ByteWindow window, RecordOptions options, Consumer<Map<String, String>> records) throws IOException {
+    static void read(ByteWindow window, RecordOptions options, Consumer<Map<String, String>> records)
+            throws IOException {
         JsonSplitter objects = new JsonSplitter(window, options, new Notices(), "");
         List<JsonNode> first = new ArrayList<>();
         long count = 0;
-        for (JsonSplitter.Piece piece = objects.advance(() -> false); piece != JsonSplitter.Piece.END; piece = objects.advance(() -> false)) {
+        for (JsonSplitter.Piece piece = objects.advance(() -> false);
+                piece != JsonSplitter.Piece.END;
+                piece = objects.advance(() -> false)) {
             objects.takeBetween();
-            Optional<JsonNode> object = piece == JsonSplitter.Piece.OBJECT ? parse(window, objects.end()) : Optional.empty();
+            Optional<JsonNode> object =
+                    piece == JsonSplitter.Piece.OBJECT ? parse(window, objects.end()) : Optional.empty();
             if (count++ == 0) {
                 object.ifPresent(first::add); // it may turn out to hold all records
             } else {
@@ -40,7 +44,8 @@ final class JsonMembers {
 
     private static Optional<JsonNode> parse(ByteWindow window, int end) {
         try {
-            return Optional.of(JsonSyntax.tree(new TextDecoder(true, true).decode(window.bytes(), window.start(), end, 0)));
+            return Optional.of(
+                    JsonSyntax.tree(new TextDecoder(true, true).decode(window.bytes(), window.start(), end, 0)));
         } catch (MalformedDataException e) {
             return Optional.empty(); // the reader of the records reports it
         }
@@ -84,6 +89,7 @@ final class JsonMembers {
 
     private static boolean isScores(JsonNode object) {
         return object.size() > 1
-                && JsonValues.of(object).allMatch(score -> score.isBoolean() || (score.isNumber() && score.asDouble() <= 1));
+                && JsonValues.of(object)
+                        .allMatch(score -> score.isBoolean() || (score.isNumber() && score.asDouble() <= 1));
     }
 }

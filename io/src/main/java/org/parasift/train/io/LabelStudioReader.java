@@ -121,7 +121,8 @@ final class LabelStudioReader extends DataReader {
         }
         for (Field field : List.of(Field.KIND, Field.SURE)) {
             if (controls.contains(options.fields().name(field))) {
-                values.put(field, majority(answers, options.fields().name(field)).orElse(""));
+                values.put(
+                        field, majority(answers, options.fields().name(field)).orElse(""));
             }
         }
         return values;

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
         description =
                 "Classifies each text as a whole, and writes one row per input row, in the same order. Use it with a"
                         + " model that 'train' made from your own labels. Rows that are paragraphs of articles are"
- + " classified in their context, as in 'evaluate'.",
+                        + " classified in their context, as in 'evaluate'.",
         footer = """
 
                 Tables keep their columns and get parasift_label and parasift_probability. JSON keeps its fields and gets \
@@ -166,7 +166,8 @@ public final class PredictCommand extends BaseCommand {
     /** Warns if a model that was trained on the paragraphs of articles got separate texts. */
     private void warnAboutContext(TextPredictor predictor) {
         String trainingRows = predictor.manifest().get("data.rows");
-        boolean trainedOnTexts = trainingRows != null && trainingRows.equals(predictor.manifest().get("data.articles"));
+        boolean trainedOnTexts =
+                trainingRows != null && trainingRows.equals(predictor.manifest().get("data.articles"));
         if (separateTexts == 0 || trainedOnTexts || !predictor.usesContext()) {
             return;
         }

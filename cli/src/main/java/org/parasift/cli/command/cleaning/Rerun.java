@@ -28,7 +28,8 @@ final class Rerun {
     static RerunCommand of(CommandSpec command, boolean inPlace, boolean piped) {
         List<String> launcher = Launcher.current().words();
         List<String> words = new ArrayList<>(launcher);
-        words.addAll(GivenArguments.without(command, option -> Stream.of(option.names()).anyMatch(OMITTED::contains)));
+        words.addAll(GivenArguments.without(
+                command, option -> Stream.of(option.names()).anyMatch(OMITTED::contains)));
         String line = ShellWords.line(words);
         // A new name keeps the ids of an earlier round.
         String file = "keep-ids.txt";

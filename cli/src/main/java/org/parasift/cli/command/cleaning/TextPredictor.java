@@ -71,7 +71,9 @@ sealed interface TextPredictor {
         }
 
         private static boolean needsOnlyText(FeatureFamily family) {
-            return family instanceof FeatureFamily.Bag || family instanceof FeatureFamily.Vectors || family instanceof FeatureFamily.Shape;
+            return family instanceof FeatureFamily.Bag
+                    || family instanceof FeatureFamily.Vectors
+                    || family instanceof FeatureFamily.Shape;
         }
 
         @Override
@@ -91,8 +93,10 @@ sealed interface TextPredictor {
 
         @Override
         public PredictedRows.Result predict(Document.Text text) {
-            Verdict verdict =
-                    RowInContext.of(text).map(articles::of).orElseGet(() -> text.configure(classifier).classifyText(text.article().text()));
+            Verdict verdict = RowInContext.of(text)
+                    .map(articles::of)
+                    .orElseGet(() -> text.configure(classifier)
+                            .classifyText(text.article().text()));
             return new PredictedRows.Result(List.of(verdict.label()), verdict::probability);
         }
     }

@@ -124,7 +124,8 @@ public final class CompareCommand extends BaseCommand {
         all.addAll(second.labels());
         List<String> labels = List.copyOf(all);
         Model withColumns = TrainingColumns.in(first.manifest()).isEmpty() ? second : first;
-        Corpus corpus = columns.readForModel(console, data, withColumns.manifest()).spelledLike(labels);
+        Corpus corpus =
+                columns.readForModel(console, data, withColumns.manifest()).spelledLike(labels);
         if (corpus.counted().isEmpty()) {
             throw corpus.invalid("no labelled row", "at least one; see --label-column");
         }

@@ -88,7 +88,8 @@ public final class EvaluateCommand extends BaseCommand {
         check(separator == null, "--label-separator requires a model from train --multi-label");
         ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
         List<String> labels = classifier.model().labels();
-        Corpus all = columns.readForModel(console, data, classifier.model().manifest()).spelledLike(labels);
+        Corpus all = columns.readForModel(console, data, classifier.model().manifest())
+                .spelledLike(labels);
         Corpus corpus = UnknownLabels.skip(all, labels, columns.lenient() && !columns.strict(), console);
         model.templateCoverage().check(corpus, console);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
@@ -123,7 +124,8 @@ public final class EvaluateCommand extends BaseCommand {
         MultiLabelCorpus corpus = columns.readMultiLabel(
                         console,
                         Objects.requireNonNull(data),
-                        Objects.requireNonNullElse(separator, MultiLabelCorpus.SEPARATOR), Optional.of(classifier.manifest()))
+                        Objects.requireNonNullElse(separator, MultiLabelCorpus.SEPARATOR),
+                        Optional.of(classifier.manifest()))
                 .spelledLike(classifier.labels());
         if (!TrainedOn.files(classifier.manifest(), corpus.texts()).isEmpty()) {
             console.complain(corpus.texts().name()

@@ -34,6 +34,14 @@ final class UnknownLabels {
             rows.add(unknown ? row.labelled("", row.kind(), Sure.NO) : row);
         }
         console.tell(notices, 0);
-        return new Corpus(corpus.name(), corpus.file(), corpus.plain(), corpus.articles(), rows, corpus.hashes(), corpus.replaced(), corpus.notices());
+        return new Corpus(
+                corpus.name(),
+                corpus.file(),
+                corpus.plain(),
+                corpus.articles(),
+                rows,
+                corpus.hashes(),
+                corpus.replaced(),
+                corpus.notices());
     }
 }

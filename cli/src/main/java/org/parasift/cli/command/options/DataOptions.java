@@ -94,7 +94,8 @@ public final class DataOptions extends ReadingOptions {
         if (input.isEmpty()) {
             return read(console, data).trainable();
         }
-        Corpus corpus = input.get().read((in, name, options) -> trainable(console, CorpusReader.read(in, name, options)));
+        Corpus corpus =
+                input.get().read((in, name, options) -> trainable(console, CorpusReader.read(in, name, options)));
         select(input.get().columns());
         report(console, corpus);
         return corpus;
@@ -127,7 +128,8 @@ public final class DataOptions extends ReadingOptions {
     }
 
     /** Reads texts with any number of labels each, with the training columns of a model if its manifest is given. */
-    public MultiLabelCorpus readMultiLabel(Console console, Path data, String separator, Optional<Map<String, String>> manifest) throws IOException {
+    public MultiLabelCorpus readMultiLabel(
+            Console console, Path data, String separator, Optional<Map<String, String>> manifest) throws IOException {
         Optional<LabelledInput> input = input(console, data, Optional.of(separator));
         MultiLabelCorpus corpus;
         if (input.isEmpty()) {

@@ -91,7 +91,9 @@ public final class InputOptions extends ArticleOptions {
     public void readContext() throws IOException {
         // Other input keeps its options, which are part of the checkpoint of an interrupted run.
         inContext = !article().isEmpty()
-                && (joined() || InputTables.mayHaveParagraphRows(names(), super.readOptions().withRowsInContext(true)));
+                && (joined()
+                        || InputTables.mayHaveParagraphRows(
+                                names(), super.readOptions().withRowsInContext(true)));
     }
 
     /** Returns standard input from its first byte. */

@@ -39,7 +39,8 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
             return Optional.empty();
         }
         List<ColumnProfile> texts = new ArrayList<>(text.map(List::of).orElseGet(() -> ColumnCandidates.texts(survey)));
-        List<ColumnProfile> labels = new ArrayList<>(label.map(List::of).orElseGet(() -> ColumnCandidates.labels(survey)));
+        List<ColumnProfile> labels =
+                new ArrayList<>(label.map(List::of).orElseGet(() -> ColumnCandidates.labels(survey)));
         label.ifPresent(texts::remove);
         if (texts.isEmpty()) {
             return Optional.empty();
@@ -60,7 +61,8 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
     private static boolean hasConstantLabel(ColumnSurvey survey, ReadingPlan plan) {
         FieldNames names = new FieldNames(Map.of(Field.LABEL, plan.column(Field.LABEL)));
         return survey.columns().stream()
-                .anyMatch(column -> column.distinct() < 2 && !names.find(List.of(column.name())).isEmpty());
+                .anyMatch(column -> column.distinct() < 2
+                        && !names.find(List.of(column.name())).isEmpty());
     }
 
     /** Returns whether the first candidates can be used without asking. A column that the user named is never replaced. */
@@ -73,7 +75,9 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
     }
 
     private List<Field> missing() {
-        return Stream.of(Field.TEXT, Field.LABEL).filter(field -> survey.column(plan.column(field)).isEmpty()).toList();
+        return Stream.of(Field.TEXT, Field.LABEL)
+                .filter(field -> survey.column(plan.column(field)).isEmpty())
+                .toList();
     }
 
     /** Returns the first candidates, or no columns if none can be the label. */
@@ -91,17 +95,21 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
 
     /** Says which columns a {@linkplain #isCertain certain} choice uses. */
     String notice() {
-        return (survey.hasHeader() ? "" : "no header; ") + "the text is read from " + shown(texts.get(0)) + " and the label from "
-                + shown(labels.get(0)) + ", the only columns that fit (see --text-column and --label-column)";
+        return (survey.hasHeader() ? "" : "no header; ") + "the text is read from " + shown(texts.get(0))
+                + " and the label from " + shown(labels.get(0))
+                + ", the only columns that fit (see --text-column and --label-column)";
     }
 
     /** Says which of the requested columns the file lacks. */
     String problem() {
-        String names = missing().stream().map(field -> InputException.quote(plan.column(field))).collect(Collectors.joining(" or "));
+        String names = missing().stream()
+                .map(field -> InputException.quote(plan.column(field)))
+                .collect(Collectors.joining(" or "));
         String options = missing().stream().map(ModelColumns::optionName).collect(Collectors.joining(" and "));
         return survey.hasHeader()
                 ? "no column " + names + " (select another with " + options + ")"
-                : "no header with a column " + names + " (for a table without a header, give column numbers with " + options + ")";
+                : "no header with a column " + names + " (for a table without a header, give column numbers with "
+                        + options + ")";
     }
 
     /** Lists the candidates with some of their values. */
@@ -109,7 +117,9 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
         List<String> lines = new ArrayList<>();
         list(lines, "The text can be in:", texts, ColumnChoice::someTexts);
         if (labels.isEmpty()) {
-            List<ColumnProfile> others = survey.columns().stream().filter(column -> !texts.contains(column)).toList();
+            List<ColumnProfile> others = survey.columns().stream()
+                    .filter(column -> !texts.contains(column))
+                    .toList();
             list(lines, "The other columns are:", others, ColumnChoice::someTexts);
             lines.add("No column looks like a label. If the file has none, add labels with 'parasift label'.");
         } else {
@@ -121,18 +131,23 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
         return lines;
     }
 
-    private void list(List<String> lines, String heading, List<ColumnProfile> columns, Function<ColumnProfile, String> values) {
+    private void list(
+            List<String> lines, String heading, List<ColumnProfile> columns, Function<ColumnProfile, String> values) {
         if (columns.isEmpty()) {
             return;
         }
         lines.add(heading);
         List<ColumnProfile> first = columns.stream().limit(SHOWN_COLUMNS).toList();
-        int width = first.stream().mapToInt(column -> shown(column).length()).max().orElseThrow();
+        int width =
+                first.stream().mapToInt(column -> shown(column).length()).max().orElseThrow();
         for (ColumnProfile column : first) {
             lines.add("  " + shown(column) + " ".repeat(width - shown(column).length() + 2) + values.apply(column));
         }
         if (first.size() < columns.size()) {
-            lines.add(columns.stream().skip(first.size()).map(this::shown).collect(Collectors.joining(", ", "  and ", "")));
+            lines.add(columns.stream()
+                    .skip(first.size())
+                    .map(this::shown)
+                    .collect(Collectors.joining(", ", "  and ", "")));
         }
     }
 
@@ -141,7 +156,10 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
     }
 
     private static String someTexts(ColumnProfile column) {
-        return column.values().stream().limit(2).map(value -> shortened(value.getKey(), TEXT_WIDTH)).collect(Collectors.joining(", "));
+        return column.values().stream()
+                .limit(2)
+                .map(value -> shortened(value.getKey(), TEXT_WIDTH))
+                .collect(Collectors.joining(", "));
     }
 
     private static String commonestLabels(ColumnProfile column) {

@@ -18,7 +18,8 @@ import org.parasift.train.io.Notices;
 
 /** Lists the inputs of a command whose columns can be examined before they are read. */
 public final class InputTables {
-    private static final Set<Format> WITH_COLUMNS = Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
+    private static final Set<Format> WITH_COLUMNS =
+            Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
 
     /** The number of files that represent a folder. */
     private static final int PER_FOLDER = 20;
@@ -34,11 +35,13 @@ public final class InputTables {
     public static boolean mayHaveParagraphRows(List<String> names, ReadOptions options) throws IOException {
         Map<Field, String> columns = options.ofRecords("", false).fields().names();
         return mayHaveColumns(options.format())
-                && (names.stream().anyMatch(InputTables::isPipe) || files(names, options).stream().anyMatch(file -> file.hasParagraphRows(columns)));
+                && (names.stream().anyMatch(InputTables::isPipe)
+                        || files(names, options).stream().anyMatch(file -> file.hasParagraphRows(columns)));
     }
 
     private static boolean isPipe(String name) {
-        return name.equals(InputFiles.STANDARD_INPUT) || !(Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name)));
+        return name.equals(InputFiles.STANDARD_INPUT)
+                || !(Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name)));
     }
 
     /** Returns the regular files among the inputs, and the first tables of each folder. */
@@ -58,11 +61,14 @@ public final class InputTables {
                 files.add(name);
             }
         }
-        return files.stream().map(file -> of(file, () -> Files.newInputStream(Path.of(file)), options)).toList();
+        return files.stream()
+                .map(file -> of(file, () -> Files.newInputStream(Path.of(file)), options))
+                .toList();
     }
 
     /** Describes one input; {@code name} is for messages. */
     public static TableSource of(String name, TableSource.Bytes bytes, ReadOptions options) {
-        return new TableSource(name, bytes, options.encoding(), options.format().map(Format.JSONL::equals), options.largestRecord());
+        return new TableSource(
+                name, bytes, options.encoding(), options.format().map(Format.JSONL::equals), options.largestRecord());
     }
 }

@@ -30,10 +30,12 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class LabelledInput {
     /** A pipe is held in memory up to this size, so that it can be read again. */
-    private static final int MAX_HELD = (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
+    private static final int MAX_HELD =
+            (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     /** The options of {@code train}, besides those for reading, that are certain to apply with {@code --multi-label}. */
-    private static final Set<String> FOR_ANY_MODEL = Set.of("--output", "--seed", "--recipe", "--vectors", "--from-scratch");
+    private static final Set<String> FOR_ANY_MODEL =
+            Set.of("--output", "--seed", "--recipe", "--vectors", "--from-scratch");
 
     private final Console console;
     private final CommandSpec command;
@@ -77,7 +79,9 @@ public final class LabelledInput {
         training = false;
         ModelColumns columns = new ModelColumns(manifest, command, plan.columns());
         plan = plan.with(columns.select(List.of(source), console));
-        plan = columns.encoding(List.of(source), console).map(plan::withEncoding).orElse(plan);
+        plan = columns.encoding(List.of(source), console)
+                .map(plan::withEncoding)
+                .orElse(plan);
     }
 
     /** Returns the columns in use, which {@link #read} may change. */
@@ -122,7 +126,8 @@ public final class LabelledInput {
         }
         List<String> advice = new ArrayList<>(choice.describe());
         if (!columns.isEmpty()) {
-            List<Remedy> remedies = new RemedySearch(source, plan, training).run().orElse(List.of());
+            List<Remedy> remedies =
+                    new RemedySearch(source, plan, training).run().orElse(List.of());
             advice.addAll(suggest("Check the columns in this command, and run it:", columns, remedies));
         }
         String message = String.valueOf(failure.getMessage());
@@ -134,7 +139,10 @@ public final class LabelledInput {
         List<Remedy> remedies = new RemedySearch(source, plan, training).run().orElse(List.of());
         return remedies.isEmpty()
                 ? failure
-                : new AdviceException(String.valueOf(failure.getMessage()), suggest("To use the file as it is, run:", columns, remedies), failure);
+                : new AdviceException(
+                        String.valueOf(failure.getMessage()),
+                        suggest("To use the file as it is, run:", columns, remedies),
+                        failure);
     }
 
     /** Explains the remedies, and ends with the user's command after adding them and the columns. */
@@ -147,9 +155,11 @@ public final class LabelledInput {
         }
         Set<String> names = added.stream().map(word -> word.split("=", 2)[0]).collect(Collectors.toSet());
         List<OptionSpec> omitted = names.contains("--multi-label") ? singleLabelOptions() : List.of();
-        omitted.forEach(option -> lines.add(option.longestName() + " is left out, because it may not apply to such a model."));
+        omitted.forEach(
+                option -> lines.add(option.longestName() + " is left out, because it may not apply to such a model."));
         List<String> words = new ArrayList<>(GivenArguments.without(
-                command, option -> omitted.contains(option) || Stream.of(option.names()).anyMatch(names::contains)));
+                command,
+                option -> omitted.contains(option) || Stream.of(option.names()).anyMatch(names::contains)));
         words.addAll(added);
         lines.add(heading);
         lines.add("  parasift " + ShellWords.line(words));
@@ -163,7 +173,8 @@ public final class LabelledInput {
                 .findFirst()
                 .orElse(Set.of());
         return command.commandLine().getParseResult().matchedOptionsSet().stream()
-                .filter(option -> !FOR_ANY_MODEL.contains(option.longestName()) && !forReading.contains(option.longestName()))
+                .filter(option ->
+                        !FOR_ANY_MODEL.contains(option.longestName()) && !forReading.contains(option.longestName()))
                 .toList();
     }
 }

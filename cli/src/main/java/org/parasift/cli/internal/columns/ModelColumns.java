@@ -38,8 +38,9 @@ public final class ModelColumns {
         this.numbered = isNumber(recorded.getOrDefault(Field.TEXT, ""));
         this.western = Charsets.WINDOWS_1252.name().equals(manifest.get(TrainingColumns.ENCODING))
                 && !command.commandLine().getParseResult().hasMatchedOption("--encoding");
-        recorded.keySet().removeIf(field -> !requested.containsKey(field)
-                || command.commandLine().getParseResult().hasMatchedOption(optionName(field)));
+        recorded.keySet()
+                .removeIf(field -> !requested.containsKey(field)
+                        || command.commandLine().getParseResult().hasMatchedOption(optionName(field)));
     }
 
     /** Returns whether there is nothing to look for. */
@@ -52,7 +53,8 @@ public final class ModelColumns {
         if (!western || files.isEmpty() || !files.stream().allMatch(TableSource::seemsWestern)) {
             return Optional.empty();
         }
-        console.complain(files.get(0).name() + ": not UTF-8, read as windows-1252 like the model's training data (see --encoding)");
+        console.complain(files.get(0).name()
+                + ": not UTF-8, read as windows-1252 like the model's training data (see --encoding)");
         return Optional.of(Charsets.WINDOWS_1252);
     }
 
@@ -65,7 +67,9 @@ public final class ModelColumns {
         Map<Field, String> found = findIn(files.get(0));
         for (TableSource file : files.subList(1, files.size())) {
             if (!findIn(file).equals(found)) {
-                console.complain(name + " and " + file.name() + " have different columns, so those of the training run are not used (" + ShellWords.line(options(recorded)) + ")");
+                console.complain(name + " and " + file.name()
+                        + " have different columns, so those of the training run are not used ("
+                        + ShellWords.line(options(recorded)) + ")");
                 return Map.of();
             }
         }
@@ -74,7 +78,8 @@ public final class ModelColumns {
         }
         String label = recorded.get(Field.LABEL);
         if (label != null && !found.containsKey(Field.LABEL)) {
-            console.complain(name + ": the model was trained on the labels in column " + InputException.quote(label) + ", which this file lacks");
+            console.complain(name + ": the model was trained on the labels in column " + InputException.quote(label)
+                    + ", which this file lacks");
         }
         return found;
     }
@@ -107,12 +112,15 @@ public final class ModelColumns {
     private static Optional<String> textNumber(TableSource file, String number) {
         ColumnSurvey survey = ColumnSurvey.ofFirstRows(file);
         boolean isTable = survey.isTabSeparated()
-                || Format.of(file.name()).filter(Set.of(Format.CSV, Format.TSV, Format.XLSX, Format.PARQUET)::contains).isPresent()
+                || Format.of(file.name())
+                        .filter(Set.of(Format.CSV, Format.TSV, Format.XLSX, Format.PARQUET)::contains)
+                        .isPresent()
                 || !ColumnCandidates.labels(survey).isEmpty();
         if (!isTable || file.has(Map.of(Field.TEXT, Field.TEXT.usual()))) {
             return Optional.empty();
         }
-        List<String> texts = ColumnCandidates.texts(survey).stream().map(ColumnProfile::name).toList();
+        List<String> texts =
+                ColumnCandidates.texts(survey).stream().map(ColumnProfile::name).toList();
         if (texts.contains(number)) {
             return Optional.of(number);
         }
@@ -125,12 +133,16 @@ public final class ModelColumns {
 
     /** Returns the options that select some columns. */
     static List<String> options(Map<Field, String> columns) {
-        return columns.entrySet().stream().flatMap(column -> option(column.getKey(), column.getValue()).stream()).toList();
+        return columns.entrySet().stream()
+                .flatMap(column -> option(column.getKey(), column.getValue()).stream())
+                .toList();
     }
 
     /** A separate word that starts with - or @ would be taken for an option or a file of arguments. */
     static List<String> option(Field field, String name) {
-        return name.startsWith("-") || name.startsWith("@") ? List.of(optionName(field) + "=" + name) : List.of(optionName(field), name);
+        return name.startsWith("-") || name.startsWith("@")
+                ? List.of(optionName(field) + "=" + name)
+                : List.of(optionName(field), name);
     }
 
     static String optionName(Field field) {

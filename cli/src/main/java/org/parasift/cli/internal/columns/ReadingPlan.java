@@ -28,14 +28,27 @@ public record ReadingPlan(CorpusOptions options, Optional<String> separator) {
     ReadingPlan with(Map<Field, String> changes) {
         Function<Field, String> name = field -> changes.getOrDefault(field, column(field));
         CsvColumns columns = new CsvColumns(
-                name.apply(Field.ARTICLE), name.apply(Field.PARAGRAPH), name.apply(Field.LABEL), name.apply(Field.TEXT),
-                name.apply(Field.KIND), name.apply(Field.SURE), name.apply(Field.SITE));
+                name.apply(Field.ARTICLE),
+                name.apply(Field.PARAGRAPH),
+                name.apply(Field.LABEL),
+                name.apply(Field.TEXT),
+                name.apply(Field.KIND),
+                name.apply(Field.SURE),
+                name.apply(Field.SITE));
         return with(columns, options.encoding(), options.lenient());
     }
 
     private ReadingPlan with(CsvColumns columns, Optional<Charset> encoding, boolean lenient) {
         return new ReadingPlan(
-                new CorpusOptions(columns, encoding, lenient, options.strict(), options.json(), options.naIsLabel(), options.largest(), options.markup()),
+                new CorpusOptions(
+                        columns,
+                        encoding,
+                        lenient,
+                        options.strict(),
+                        options.json(),
+                        options.naIsLabel(),
+                        options.largest(),
+                        options.markup()),
                 separator);
     }
 

@@ -15,7 +15,9 @@ import org.parasift.train.io.Field;
  */
 record Remedy(List<String> words, String effect, UnaryOperator<ReadingPlan> change) {
     static final Remedy LENIENT = new Remedy(
-            List.of("--lenient"), "skips the records that cannot be read, and replaces malformed bytes", ReadingPlan::lenient);
+            List.of("--lenient"),
+            "skips the records that cannot be read, and replaces malformed bytes",
+            ReadingPlan::lenient);
 
     static final Remedy WESTERN = new Remedy(
             List.of("--encoding", "windows-1252"),
@@ -24,7 +26,8 @@ record Remedy(List<String> words, String effect, UnaryOperator<ReadingPlan> chan
 
     static final Remedy SEPARATE_TEXTS = without(Field.ARTICLE, "reads each row as a separate text");
 
-    static final Remedy FILE_ORDER = without(Field.PARAGRAPH, "takes the paragraphs of each article in file order, and ignores their numbers");
+    static final Remedy FILE_ORDER =
+            without(Field.PARAGRAPH, "takes the paragraphs of each article in file order, and ignores their numbers");
 
     static final Remedy ALL_SURE = without(Field.SURE, "ignores the column 'sure'");
 
@@ -34,7 +37,9 @@ record Remedy(List<String> words, String effect, UnaryOperator<ReadingPlan> chan
 
     static Remedy multiLabel(String separator) {
         return new Remedy(
-                separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of("--multi-label") : List.of("--multi-label", "--label-separator", separator),
+                separator.equals(MultiLabelCorpus.SEPARATOR)
+                        ? List.of("--multi-label")
+                        : List.of("--multi-label", "--label-separator", separator),
                 "allows any number of labels per text; an empty cell means that none applies",
                 plan -> plan.multiLabel(separator));
     }

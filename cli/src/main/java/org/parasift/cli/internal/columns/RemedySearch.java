@@ -74,7 +74,8 @@ record RemedySearch(TableSource source, ReadingPlan plan, boolean training) {
         }
         List<Remedy> needed = all;
         for (Remedy remedy : all) {
-            List<Remedy> others = needed.stream().filter(other -> !other.equals(remedy)).toList();
+            List<Remedy> others =
+                    needed.stream().filter(other -> !other.equals(remedy)).toList();
             if (!others.isEmpty() && attempt(others).equals(best)) {
                 needed = others;
             }
@@ -102,15 +103,19 @@ record RemedySearch(TableSource source, ReadingPlan plan, boolean training) {
                 Corpus corpus = CorpusReader.read(in, source.name(), changed.options());
                 return Optional.of(training ? corpus.trainable() : corpus);
             }
-            MultiLabelCorpus corpus = MultiLabelCorpus.read(in, source.name(), changed.options(), changed.separator().get());
-            boolean needsSets = !corpus.labels().isEmpty() && IntStream.range(0, corpus.size()).anyMatch(i -> corpus.labels(i).size() != 1);
+            MultiLabelCorpus corpus = MultiLabelCorpus.read(
+                    in, source.name(), changed.options(), changed.separator().get());
+            boolean needsSets = !corpus.labels().isEmpty()
+                    && IntStream.range(0, corpus.size())
+                            .anyMatch(i -> corpus.labels(i).size() != 1);
             return needsSets || plan.separator().isPresent() ? Optional.of(corpus.texts()) : Optional.empty();
         }
     }
 
     private static boolean isMostlyIntact(Corpus corpus) {
         long unreadable = corpus.notices().skipped().getOrDefault("a record that cannot be read", 0L);
-        long chars = corpus.examples().stream().mapToLong(row -> row.text().length()).sum();
+        long chars =
+                corpus.examples().stream().mapToLong(row -> row.text().length()).sum();
         return unreadable <= MAX_LOSS * corpus.articles().size() && corpus.replaced() <= MAX_LOSS * chars;
     }
 }

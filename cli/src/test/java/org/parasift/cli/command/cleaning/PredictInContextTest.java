@@ -23,15 +23,26 @@ class PredictInContextTest {
         for (int i = 0; i < 60; i++) {
             table.append(i / 3 + "," + i % 3 + ",Talks " + (100 + i) + (i % 3 == 0 ? ",lead\n" : ",rest\n"));
         }
-        Run.in(root, table.toString(), "train", "-", "--recipe", "articles", "-o", root.resolve("own.psm")).succeeded();
+        Run.in(root, table.toString(), "train", "-", "--recipe", "articles", "-o", root.resolve("own.psm"))
+                .succeeded();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"doc_id,sent_id", "article,paragraph", "url,position"})
     void interleavedRowsKeepTheirOrderAndGetTheirContext(String columns) throws IOException {
-        Path file = Files.writeString(root.resolve("new.csv"), columns + ",text\na,1,Talks 201\nb,0,Talks 202\n,,\na,0,Talks 203\nb,1,Talks 204\nb,2,Talks 205\na,2,Talks 206\n");
-        Run result = Run.in(root, "", "predict", file, "-m", root.resolve("own.psm")).succeeded();
-        assertThat(result.out()).containsSubsequence("a,1,Talks 201,rest", "b,0,Talks 202,lead", "\n,,,,\n", "a,0,Talks 203,lead", "b,1,Talks 204,rest");
+        Path file = Files.writeString(
+                root.resolve("new.csv"),
+                columns
+                        + ",text\na,1,Talks 201\nb,0,Talks 202\n,,\na,0,Talks 203\nb,1,Talks 204\nb,2,Talks 205\na,2,Talks 206\n");
+        Run result =
+                Run.in(root, "", "predict", file, "-m", root.resolve("own.psm")).succeeded();
+        assertThat(result.out())
+                .containsSubsequence(
+                        "a,1,Talks 201,rest",
+                        "b,0,Talks 202,lead",
+                        "\n,,,,\n",
+                        "a,0,Talks 203,lead",
+                        "b,1,Talks 204,rest");
         assertThat(result.out()).hasLineCount(8);
         assertThat(result.err()).doesNotContain("context");
     }
@@ -40,7 +51,8 @@ class PredictInContextTest {
     void jsonRecordsStayOnePerRow() {
         String first = "{\"id\": 7, \"doc_id\": 1, \"sent_id\": 0, \"text\": \"Talks 201\"";
         String second = "{\"id\": 8, \"doc_id\": 1, \"sent_id\": 1, \"text\": \"Talks 202\"";
-        String[] lines = predict(first + "}\n" + second + "}\n", "jsonl").out().lines().toArray(String[]::new);
+        String[] lines =
+                predict(first + "}\n" + second + "}\n", "jsonl").out().lines().toArray(String[]::new);
         assertThat(lines).hasSize(2);
         assertThat(lines[0]).startsWith(first).contains("\"lead\"");
         assertThat(lines[1]).startsWith(second).contains("\"rest\"", "\"8\"");
@@ -59,6 +71,7 @@ class PredictInContextTest {
     }
 
     private static Run predict(String input, String format) {
-        return Run.in(root, input, "predict", "-", "-m", root.resolve("own.psm"), "--to", format).succeeded();
+        return Run.in(root, input, "predict", "-", "-m", root.resolve("own.psm"), "--to", format)
+                .succeeded();
     }
 }

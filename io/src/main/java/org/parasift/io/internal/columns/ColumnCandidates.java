@@ -28,7 +28,8 @@ public final class ColumnCandidates {
             text body content message sentence paragraph tweet comment review post statement utterance passage sms \
             description abstract narrative claim""");
 
-    private static final Set<String> LABEL = names("label labels class category answer choose annotation adjudicated majority cats");
+    private static final Set<String> LABEL =
+            names("label labels class category answer choose annotation adjudicated majority cats");
 
     private static final Set<String> TASK = names("""
             target topic topics type tag tags code sentiment stance polarity emotion intent rating stars relevant \
@@ -45,7 +46,8 @@ public final class ColumnCandidates {
             region location timezone channel status state golden file filename page batch set keyword note notes""");
 
     /** What rows are, or are part of. */
-    private static final Set<String> UNITS = names("doc document article story speech sent para line row unit item task");
+    private static final Set<String> UNITS =
+            names("doc document article story speech sent para line row unit item task");
 
     private ColumnCandidates() {}
 
@@ -57,14 +59,17 @@ public final class ColumnCandidates {
     public static List<ColumnProfile> texts(ColumnSurvey survey) {
         List<ColumnProfile> varied = survey.columns().stream()
                 .filter(column -> column.kind() == ValueKind.WORDS && 5 * column.filled() > survey.rows())
-                .filter(column -> !isAnswers(column) || (column.distinct() > 1 && isNamed(column, TEXT) && isProse(column)))
+                .filter(column ->
+                        !isAnswers(column) || (column.distinct() > 1 && isNamed(column, TEXT) && isProse(column)))
                 .sorted(Comparator.comparingDouble(column -> -textScore(column, survey.rows())))
                 .toList();
         List<ColumnProfile> prose = varied.stream()
                 .filter(column -> isProse(column) || TEXT.contains(FieldNames.plain(column.name())))
                 .toList();
         return prose.isEmpty()
-                ? varied.stream().filter(column -> !isNamed(column, BOOKKEEPING)).toList()
+                ? varied.stream()
+                        .filter(column -> !isNamed(column, BOOKKEEPING))
+                        .toList()
                 : prose;
     }
 
@@ -118,7 +123,8 @@ public final class ColumnCandidates {
 
     /** Prefers a telling name, a value in every row, few labels, and no label that nearly every row has. */
     private static double labelScore(ColumnProfile column, long rows) {
-        double name = (isNamed(column, LABEL) ? 3 : 0) + (isNamed(column, TASK) ? 1.5 : 0) - (isMetadata(column) ? 2 : 0);
+        double name =
+                (isNamed(column, LABEL) ? 3 : 0) + (isNamed(column, TASK) ? 1.5 : 0) - (isMetadata(column) ? 2 : 0);
         double commonest = (double) column.values().get(0).getValue() / column.filled();
         double tooMany = Math.max(0, Math.log((double) column.distinct() / MAX_ANSWERS));
         return name + 3.0 * column.filled() / rows - tooMany - (commonest > 0.95 ? 1 : 0);
@@ -140,6 +146,9 @@ public final class ColumnCandidates {
     }
 
     private static List<String> words(String name) {
-        return WORD_BOUNDARY.splitAsStream(name).map(word -> word.toLowerCase(Locale.ROOT)).toList();
+        return WORD_BOUNDARY
+                .splitAsStream(name)
+                .map(word -> word.toLowerCase(Locale.ROOT))
+                .toList();
     }
 }

@@ -15,11 +15,12 @@ public final class ColumnProfile {
     /** The number of chars by which values are compared. */
     private static final int PREFIX = 200;
 
-    private static final Set<String> MISSING = Set.of("", "NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
+    private static final Set<String> MISSING =
+            Set.of("", "NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
 
     /** A word, or about as much of a script without spaces. */
-    private static final Pattern WORD =
-            Pattern.compile("[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}]{1,2}|[\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]{1,4}|\\p{L}[\\S&&\\P{IsHan}]*+");
+    private static final Pattern WORD = Pattern.compile(
+            "[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}]{1,2}|[\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]{1,4}|\\p{L}[\\S&&\\P{IsHan}]*+");
 
     private final String name;
     private final Map<String, Long> counts = new LinkedHashMap<>();

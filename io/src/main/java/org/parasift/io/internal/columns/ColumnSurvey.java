@@ -54,9 +54,11 @@ public final class ColumnSurvey {
         ColumnSurvey survey = new ColumnSurvey();
         // A column number makes the readers return every row. Asking for the first column may leave the rows unsplit.
         for (String number : List.of("2", "1")) {
-            Optional<String> anyColumn = source.read(Map.of(Field.TEXT, number), reader -> anyName(reader).orElse(number));
+            Optional<String> anyColumn = source.read(
+                    Map.of(Field.TEXT, number), reader -> anyName(reader).orElse(number));
             if (anyColumn.isPresent()) {
-                return source.read(Map.of(Field.TEXT, anyColumn.get()), reader -> survey.addRows(reader, limit)).orElse(survey);
+                return source.read(Map.of(Field.TEXT, anyColumn.get()), reader -> survey.addRows(reader, limit))
+                        .orElse(survey);
             }
         }
         return survey;
@@ -67,9 +69,10 @@ public final class ColumnSurvey {
         if (reader.header().filter(TableRow.Header::isAbsent).isEmpty()) {
             return Optional.empty();
         }
-        return HeaderRow.in(sample(reader)).flatMap(names -> names.stream()
-                .filter(name -> ColumnProfile.words(name) > 0 && Collections.frequency(names, name) == 1)
-                .max(Comparator.comparingInt(String::length)));
+        return HeaderRow.in(sample(reader))
+                .flatMap(names -> names.stream()
+                        .filter(name -> ColumnProfile.words(name) > 0 && Collections.frequency(names, name) == 1)
+                        .max(Comparator.comparingInt(String::length)));
     }
 
     /** Returns the first rows. Of a workbook, which may begin with a codebook, it returns those of the longest sheet. */

@@ -29,7 +29,8 @@ final class HeaderRow {
     private static boolean isHeader(List<String> first, List<List<String>> below) {
         // R names its rows, but not the column with their names.
         int shift = below.stream().allMatch(row -> row.size() == first.size() + 1) ? 1 : 0;
-        List<List<String>> data = below.stream().filter(row -> !row.equals(first)).toList();
+        List<List<String>> data =
+                below.stream().filter(row -> !row.equals(first)).toList();
         int votes = 0;
         for (int i = 0; i < first.size(); i++) {
             ColumnProfile column = new ColumnProfile("");

@@ -77,7 +77,8 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
     <T> Optional<T> read(Map<Field, String> columns, Reading<T> reading) {
         RecordOptions options = new RecordOptions(name, new FieldNames(columns), encoding, true, largest);
         try (InputStream file = bytes.open();
-                DataReader reader = DataReaders.open(Decompression.open(file, name, Decompression.USUAL_RATIO), options, json)) {
+                DataReader reader =
+                        DataReaders.open(Decompression.open(file, name, Decompression.USUAL_RATIO), options, json)) {
             return Optional.of(reading.from(reader));
         } catch (MalformedDataException | IOException e) {
             return Optional.empty();
@@ -90,7 +91,8 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
         long valid = 0;
         long malformed = 0;
         try (InputStream file = bytes.open();
-                Reader text = new InputStreamReader(Decompression.open(file, name, Decompression.USUAL_RATIO), StandardCharsets.UTF_8)) {
+                Reader text = new InputStreamReader(
+                        Decompression.open(file, name, Decompression.USUAL_RATIO), StandardCharsets.UTF_8)) {
             char[] chars = new char[1 << 13];
             for (int read = text.read(chars); read >= 0; read = text.read(chars)) {
                 for (int i = 0; i < read; i++) {

@@ -32,7 +32,8 @@ enum ValueKind {
         if (DECIMAL.matcher(value).matches()) {
             return FRACTION;
         }
-        if (Stream.of(ADDRESS, NUMERIC_DATE, WRITTEN_DATE).anyMatch(form -> form.matcher(value).matches())) {
+        if (Stream.of(ADDRESS, NUMERIC_DATE, WRITTEN_DATE)
+                .anyMatch(form -> form.matcher(value).matches())) {
             return REFERENCE;
         }
         return OPENING.matcher(value).lookingAt() ? STRUCTURE : WORDS;

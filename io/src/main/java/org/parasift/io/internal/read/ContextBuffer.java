@@ -66,7 +66,8 @@ final class ContextBuffer {
 
     /** Adds the record that a reader has just returned, with its document as a separate text. */
     void add(DataRecord record, Document document, DataReader reader) {
-        long chars = reader.row().map(TableRow::size).orElse(0L) + record.source().length();
+        long chars =
+                reader.row().map(TableRow::size).orElse(0L) + record.source().length();
         Slot slot = new Slot(record, document, chars + OVERHEAD);
         slots.add(slot);
         size += slot.size;
@@ -112,7 +113,9 @@ final class ContextBuffer {
                     .toList();
             join(rows.article(), inFileOrder.get(0), paragraphs);
         } catch (MalformedDataException e) {
-            notices.add("the rows of this article are read as separate texts", file + ":" + e.line() + ": " + e.getMessage());
+            notices.add(
+                    "the rows of this article are read as separate texts",
+                    file + ":" + e.line() + ": " + e.getMessage());
         }
     }
 

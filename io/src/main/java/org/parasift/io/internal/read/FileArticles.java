@@ -202,7 +202,10 @@ final class FileArticles extends DocumentReader {
                         : articles.get(i).columns(id);
                 columns.put("text", plain);
                 byte[] source = ((mark ? "\uFEFF" : "") + piece)
-                        .getBytes(encoding.isEmpty() ? StandardCharsets.UTF_8 : Charsets.withControls(Charset.forName(encoding)));
+                        .getBytes(
+                                encoding.isEmpty()
+                                        ? StandardCharsets.UTF_8
+                                        : Charsets.withControls(Charset.forName(encoding)));
                 TableRow row = TableRow.of(columns).withSource(new String(source, StandardCharsets.ISO_8859_1));
                 origin = origin.withRows(List.of(row), List.of());
             }

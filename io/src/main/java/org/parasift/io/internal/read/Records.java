@@ -76,7 +76,8 @@ final class Records extends DocumentReader {
         this.markup = markup;
         this.articles = emptyArticles(options);
         this.format = format;
-        this.context = options.rowsInContext() ? new ContextBuffer(HELD, options, InputFiles.shown(name), notices) : null;
+        this.context =
+                options.rowsInContext() ? new ContextBuffer(HELD, options, InputFiles.shown(name), notices) : null;
         boolean partitioned = format == Format.PARQUET || !partition.columns().isEmpty();
         this.idPrefix = (partitioned ? partition.folders() : "") + InputFiles.id(name) + ":";
         if (partitioned && format != Format.PARQUET) {

@@ -34,12 +34,15 @@ public record RowInContext(Document.Text row, Document.Text article, int paragra
     /** Removes the article's first row from a record that failed after it was read. */
     public static Document.Failed ownRow(Document.Failed failure) {
         List<TableRow> rows = failure.rows();
-        return rows.size() < 2 ? failure : new Document.Failed(failure.id(), failure.reason(), failure.source(), rows.subList(1, 2));
+        return rows.size() < 2
+                ? failure
+                : new Document.Failed(failure.id(), failure.reason(), failure.source(), rows.subList(1, 2));
     }
 
     /** Returns the record that a reader hands out. */
     Document.Text toDocument() {
-        List<TableRow> rows = List.of(article.origin().rows().get(0), row.origin().rows().get(0));
+        List<TableRow> rows =
+                List.of(article.origin().rows().get(0), row.origin().rows().get(0));
         return new Document.Text(row.id(), article.article(), row.origin().withRows(rows, List.of(-1, paragraph)));
     }
 }
