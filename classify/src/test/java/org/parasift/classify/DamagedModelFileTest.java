@@ -91,6 +91,8 @@ class DamagedModelFileTest {
     /** Truncates each section and repairs its size and the checksum. */
     @ParameterizedTest
     @MethodSource("models")
+    @Tag("slow")
+    @Tag("ci")
     void everySectionCutShort(Model model) throws Exception {
         byte[] bytes = ModelFile.bytes(model);
         for (int at = 12; at < bytes.length - 4; ) {

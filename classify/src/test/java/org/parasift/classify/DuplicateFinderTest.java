@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,8 @@ class DuplicateFinderTest {
     /** A text of n + 4 words has n 5-grams, so a prefix has a known similarity to it. */
     @ParameterizedTest
     @ValueSource(ints = {20, 100, 400})
+    @Tag("slow")
+    @Tag("ci")
     void textsMatchAtASimilarityOfNineTenthsButNotOneHalf(int shingles) {
         assertThat(countMarked(i -> words(i, shingles + 4))).isZero();
         assertThat(countMarked(i -> words(i, shingles / 2 + 4))).isZero();

@@ -37,6 +37,8 @@ class LongTextsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
+    @Tag("ci")
     void keepsTheStory(TextLayout layout) {
         for (int length : new int[] {2_000, 29_000, 45_000, 100_000}) {
             assertKeepsStory(layout, length);

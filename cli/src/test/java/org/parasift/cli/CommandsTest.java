@@ -90,6 +90,8 @@ class CommandsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void wholeSitesAreHeldOutOnRequest() throws IOException {
         StringBuilder rows = new StringBuilder();
         Files.readString(Run.SEEDS.resolve("labels.csv"))

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,8 @@ class FileProblemsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void anOutputWithASlashIsAFolderThatIsMade() throws IOException {
         Path article = Files.writeString(folder.resolve("a.txt"), PROSE);
         assertThat(Run.linear(root, "", "classify", article, "-o", folder + "/new/out/")
@@ -170,6 +173,8 @@ class FileProblemsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void anUnwritableFolderIsSaid() throws IOException {
         Path locked = folder.resolve("locked");
         assumeTrue(folder.getFileSystem().supportedFileAttributeViews().contains("posix"), "needs POSIX permissions");

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.WordEntries.Field;
@@ -106,6 +107,8 @@ class WordEntriesTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void rememberedSubwordsAreThoseOfASearch() {
         Page page = new Page();
         for (int seed = 0; seed < 50; seed++) {

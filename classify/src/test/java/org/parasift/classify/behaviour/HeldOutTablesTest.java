@@ -18,9 +18,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a model cannot pass the behaviour tests by memorizing its written training texts. */
+@Tag("slow")
+@Tag("ci")
 class HeldOutTablesTest {
     private static final Path ROOT = Path.of(System.getProperty("parasift.root", ".."));
     private static final Pattern IGNORED = Pattern.compile("\\{\\w+\\}|[^\\p{L}\\p{N}]");

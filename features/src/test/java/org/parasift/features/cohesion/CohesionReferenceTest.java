@@ -79,6 +79,8 @@ class CohesionReferenceTest {
     /** Covers articles on both sides of the size limit for multiplying all pairs. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 7, 9, 12, 66})
+    @Tag("slow")
+    @Tag("ci")
     void columnsMatchTheirDefinitions(int size) {
         checkColumns(size);
     }

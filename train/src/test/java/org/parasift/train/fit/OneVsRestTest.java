@@ -36,6 +36,8 @@ class OneVsRestTest {
         "svm,2,1,no", "svm,5,1,no", "svm,2,30,no", "svm,5,0.1,yes", "svm,2,1,yes",
         "logistic,2,1,no", "logistic,5,1,no", "logistic,2,30,no", "logistic,5,0.1,yes", "logistic,2,1,yes",
     })
+    @Tag("slow")
+    @Tag("ci")
     void bothFindTheOneAnswer(String loss, int labels, double cost, String balanced) {
         for (Weighting weighting : List.of(Weighting.BINARY, LENGTH_ONE)) {
             FeatureMatrix rows = rows(FitterTest.rows(150, labels), weighting);

@@ -207,6 +207,8 @@ class ReportTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void thePageHasAllItsParts() throws IOException {
         String html = seedReport.html();
         for (String id : List.of(

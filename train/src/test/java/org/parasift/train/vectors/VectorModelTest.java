@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,8 @@ class VectorModelTest {
         "multilingual-1, 140d2691e51a7b75ba6c16c1877376f0c1b05a21683151e187c6b012d2442244",
         "multilingual-2, 9cd5b7d88168a0bd47669a401a5d614ff811e58731a35764ae2df9c3473b95b0"
     })
+    @Tag("slow")
+    @Tag("ci")
     void builtInTablesNeverChange(String name, String hash) {
         assertThat(Hashes.sha256(VectorTable.builtIn(name).orElseThrow().toBytes()))
                 .isEqualTo(hash);

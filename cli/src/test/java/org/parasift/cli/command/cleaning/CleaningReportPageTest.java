@@ -216,6 +216,8 @@ class CleaningReportPageTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void pageIsBoundedAndTheSameForAnyThreadCount() throws IOException {
         StringBuilder table = new StringBuilder("id,title,text\n");
         for (int i = 0; i < 1100; i++) {

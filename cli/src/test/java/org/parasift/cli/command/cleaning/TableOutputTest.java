@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,8 @@ class TableOutputTest {
         id,text/1,Talks,extra/2,Advert/                => id,text/1,Talks,extra/2,/
         article,paragraph,text/a,0,Talks/b,0,Talks/a,1,Advert/a,2,/ => article,paragraph,text/a,0,Talks/b,0,Talks/a,1,/a,2,/
         """)
+    @Tag("slow")
+    @Tag("ci")
     void aTableIsCleanedAndRestored(String table, String expected) throws IOException {
         for (String charset : List.of("UTF-8", "windows-1252", "UTF-16", "x-UTF-16LE-BOM")) {
             if (charset.contains("16") && table.equals("id,text/")) {

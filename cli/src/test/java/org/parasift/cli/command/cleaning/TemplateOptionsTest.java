@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +178,8 @@ class TemplateOptionsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void aFineTunedModelKeepsTheDropThreshold() throws IOException {
         Path file = root.resolve("own.psm");
         run("train", Run.SEEDS, "--drop-threshold=0.55", "-o", file);

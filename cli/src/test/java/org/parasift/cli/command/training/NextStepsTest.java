@@ -79,6 +79,8 @@ class NextStepsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void reversedLabelsGetAWarning() throws IOException {
         assertThat(train(notices("spam", "on-topic", "Sign up for our newsletter and get %d stories free."))
                         .succeeded()

@@ -188,6 +188,8 @@ class LineExportTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
     void anyOrderOfLinesGivesPiecesThatAddUp() throws IOException {
         List<String> lines = Stream.of(
                         String.join("␊", layouts()).replaceAll(" => [^␊]*", "").split("␊", -1))
