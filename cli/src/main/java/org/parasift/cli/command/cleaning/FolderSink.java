@@ -80,10 +80,23 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         try {
             return document instanceof Document.Text && target.isFinished(name) && !mayBeEarlierResult(name)
                     ? CleanedRecord.SKIPPED
-                    : cleaning.clean(new CleanedRecords(options), document, name.path());
+                    : cleaning.clean(
+                            omitsHeadline(document)
+                                    ? CleanedRecords.withoutHeadings(options)
+                                    : new CleanedRecords(options),
+                            document,
+                            name.path());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Earlier releases wrote only the body of a Word export, and a folder that they may have begun keeps that form. */
+    private boolean omitsHeadline(Document document) {
+        return target.completesUnrecorded()
+                && options.format() == OutputFormat.TEXT
+                && document instanceof Document.Text text
+                && ExportHeadings.isFromWord(text);
     }
 
     /** Returns whether a source in the folder cannot be replaced, and the file for its result is protected. */
@@ -136,8 +149,10 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
                 return fail(name, OTHER_RESULT);
             }
             noteUnreplaced(name, text.origin().file());
-            if (options.format() == OutputFormat.TEXT && ExportHeadings.isOmittedInFile(text)) {
-                untitled.add("the headline of a Word export is left out (use --to jsonl or -o FILE)", name.path());
+            if (omitsHeadline(text)) {
+                untitled.add(
+                        "the headline of a Word export is left out, as in earlier releases (omit --resume to add it)",
+                        name.path());
             }
         }
         return entry.log();

@@ -68,6 +68,11 @@ final class FolderSettings {
         adopted = true;
     }
 
+    /** Returns whether the run completes the files of an unknown release. */
+    boolean completesUnrecorded() {
+        return unrecorded && adopted;
+    }
+
     /** Returns whether a file exists and belongs to the run that is being resumed. Thread-safe. */
     boolean isFinished(String name) throws IOException {
         Path result = folder.resolve(name);

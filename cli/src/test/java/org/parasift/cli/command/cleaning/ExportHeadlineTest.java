@@ -43,8 +43,18 @@ class ExportHeadlineTest {
     }
 
     @Test
-    void theFilesOfAWordExportHaveOnlyTheBodyWithAWarning() throws IOException {
-        Run run = Run.in(root, "", "clean", export("a.docx"), "--out-dir", root.resolve("out"));
+    void theFilesOfAWordExportHaveTheirHeadlines() throws IOException {
+        Run.in(root, "", "clean", export("a.docx"), "--out-dir", root.resolve("out"));
+        assertThat(root.resolve("out/a.docx_1.txt"))
+                .content()
+                .startsWith("Border talks resume\n")
+                .contains(TALKS);
+    }
+
+    @Test
+    void aFolderOfAnUnknownRunIsCompletedInTheEarlierFormWithAWarning() throws IOException {
+        Files.writeString(Files.createDirectory(root.resolve("out")).resolve("a.docx_2.txt"), "An earlier result.\n");
+        Run run = Run.in(root, "", "clean", export("a.docx"), "--out-dir", root.resolve("out"), "--resume", "--anyway");
         assertThat(run.err()).contains("headline of a Word export is left out");
         assertThat(root.resolve("out/a.docx_1.txt")).content().startsWith(TALKS);
     }

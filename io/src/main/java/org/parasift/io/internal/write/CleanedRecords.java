@@ -22,6 +22,7 @@ import org.parasift.train.io.TableRow;
 public final class CleanedRecords {
     private final Options options;
     private final boolean json;
+    private final boolean writesHeadings;
     private final List<ResultColumn> columns;
     private final @Nullable CleanedTable table;
 
@@ -50,10 +51,20 @@ public final class CleanedRecords {
 
     /** Creates a formatter whose tables have a column for duplicates if {@code marksDuplicates} is set. */
     public CleanedRecords(Options options, boolean marksDuplicates) {
+        this(options, marksDuplicates, true);
+    }
+
+    private CleanedRecords(Options options, boolean marksDuplicates, boolean writesHeadings) {
+        this.writesHeadings = writesHeadings;
         this.options = options;
         this.json = options.format == OutputFormat.JSONL || options.format == OutputFormat.JSON;
         this.columns = ResultColumn.select(options.results, marksDuplicates);
         this.table = CleanedTable.of(options.format, columns, options.csvSafe);
+    }
+
+    /** Creates a formatter that writes no headline above an exported article. */
+    public static CleanedRecords withoutHeadings(Options options) {
+        return new CleanedRecords(options, false, false);
     }
 
     /** Returns whether an article is left out of the output. */
@@ -86,7 +97,7 @@ public final class CleanedRecords {
         }
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String mark = text.origin().byteOrderMark() ? "\uFEFF" : "";
-        boolean bodyOnly = json || (!file.isEmpty() && ExportHeadings.isOmittedInFile(text));
+        boolean bodyOnly = json || !writesHeadings;
         String heading = bodyOnly ? "" : ExportHeadings.aboveCleaned(text, result);
         String plain = mark + heading + rest + (lineEnded ? "" : "\n");
         String log = options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "";

@@ -22,8 +22,8 @@ public final class ExportHeadings {
                 && text.origin().rows().get(0).header().names().equals(PressArticle.COLUMNS);
     }
 
-    /** Returns whether an article's own text file has no title. Those of a Word export keep their released content. */
-    public static boolean isOmittedInFile(Document.Text text) {
+    /** Returns whether an article is from an export in Word's format. */
+    public static boolean isFromWord(Document.Text text) {
         return isExported(text)
                 && Format.of(text.origin().file()).filter(Format.DOCX::equals).isPresent();
     }
