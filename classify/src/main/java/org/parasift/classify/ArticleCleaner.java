@@ -104,10 +104,11 @@ public final class ArticleCleaner {
         boolean rescued = exempt.test(article, classifier.settings().title());
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
         ArticleAnalysis analysis = own.analyze(body, wholeLines);
-        String dropLabel = own.model().policy().dropLabel();
-        Predictions ofBody = Predictions.of(analysis, body, rules, dropLabel);
+        List<String> dropLabels =
+                own.model().labelRules().dropLabels(own.model().policy());
+        Predictions ofBody = Predictions.of(analysis, body, rules, dropLabels);
         Predictions predictions = own.export(article)
-                .map(text -> new FieldRules(text, rules, dropLabel)
+                .map(text -> new FieldRules(text, rules, dropLabels)
                         .applyTo(text.predictions(ofBody, own.model(), !wholeLines)))
                 .orElse(ofBody);
         return new CleanedArticle(article, own, analysis, predictions, keepAtLeast, rescued);

@@ -7,7 +7,7 @@ import org.parasift.classify.PhraseRules.Phrase;
 import org.parasift.classify.Predictions.Entry;
 
 /** Applies phrase rules to the parts of a text export that the model does not read: its fields and their labels. */
-record FieldRules(ExportedText export, PhraseRules rules, String dropLabel) {
+record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabels) {
     /** Overrides the predictions for the whole article. A phrase in a label decides its whole line. */
     Predictions applyTo(Predictions predictions) {
         if (rules.isEmpty()) {
@@ -17,7 +17,7 @@ record FieldRules(ExportedText export, PhraseRules rules, String dropLabel) {
         List<Entry> segments = new ArrayList<>();
         for (List<Entry> own : predictions.segmentsByParagraph()) {
             Entry line = predictions.paragraphs().get(paragraphs.size());
-            Optional<Entry> decided = phraseIn(line).map(phrase -> line.overridden(phrase, dropLabel));
+            Optional<Entry> decided = phraseIn(line).map(phrase -> line.overridden(phrase, dropLabels));
             paragraphs.add(decided.orElse(line));
             segments.addAll(decided.map(List::of).orElse(own));
         }

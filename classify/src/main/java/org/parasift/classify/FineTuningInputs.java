@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import org.parasift.classify.internal.legacy.PieceScorer;
 import org.parasift.classify.internal.score.Correction;
+import org.parasift.classify.internal.score.SingleTextScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
 import org.parasift.classify.internal.unit.UnitScores;
@@ -39,7 +40,7 @@ public interface FineTuningInputs {
             if (scores.scorer() instanceof PieceScorer segment) {
                 scores = segment.asParagraph();
             }
-            if (scores.scorer() instanceof UnrelatedScorer) {
+            if (scores.scorer() instanceof UnrelatedScorer || scores.scorer() instanceof SingleTextScorer) {
                 scores = table.ofLine(line).scores;
             }
             if (scores.scorer() instanceof TextModelScorer scorer) {

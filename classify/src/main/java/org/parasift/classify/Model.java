@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.template.PageTuning;
+import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.classify.internal.weights.WeightChanges;
@@ -497,6 +500,56 @@ public final class Model {
         return with(metadata.withPolicy(policy).withOptions(options().keepingTopicDropThreshold(old.drop())));
     }
 
+    /** {@return the labels of the paragraphs that cleaning removes; empty if the model lacks that of its {@link #policy}} */
+    public List<String> dropLabels() {
+        return labels().contains(policy().dropLabel()) ? labelRules().dropLabels(policy()) : List.of();
+    }
+
+    /**
+     * Names the labels that cleaning removes. The {@link #policy} applies to the sum of their probabilities. If the model
+     * removed other labels before, its drop and review thresholds are reset to 0.5.
+     *
+     * @param labels some, but not all, of the model's labels
+     * @return a copy, or this model if it already removes these labels
+     * @throws IllegalArgumentException for an unknown label, for none or all of them, or if this is a news model, whose
+     *     label to remove is fixed
+     */
+    public Model withDropLabels(Collection<String> labels) {
+        List<String> sorted = labels.stream().distinct().sorted().toList();
+        LabelRules.requireSomeOf(labels(), sorted);
+        if (sorted.equals(dropLabels())) {
+            return this;
+        }
+        if (link() == Link.EITHER) {
+            throw new IllegalArgumentException("a news model can drop only the label " + policy().dropLabel());
+        }
+        DecisionPolicy even = DecisionPolicy.STANDARD;
+        return with(metadata.withPolicy(new DecisionPolicy(sorted.get(0), even.review(), even.drop()))
+                .withLabelRules(labelRules().withFurtherDropLabels(sorted.subList(1, sorted.size()))));
+    }
+
+    /**
+     * Returns the thresholds that select {@link Verdict#label()}: the label whose probability, divided by its threshold, is
+     * highest. They change neither probabilities nor decisions. A news model applies them only to single texts, and only
+     * if it was fine-tuned on such texts.
+     *
+     * @return one threshold per label, or none if the model predicts the most probable label
+     */
+    public List<Double> labelThresholds() {
+        return labelRules().thresholds().values();
+    }
+
+    /**
+     * Replaces the {@linkplain #labelThresholds label thresholds}. A label with a lower threshold is predicted more often.
+     *
+     * @param thresholds one threshold per label, between 0 and 1; or none, to predict the most probable label
+     * @return a copy
+     * @throws IllegalArgumentException if their number or a value is wrong
+     */
+    public Model withLabelThresholds(List<Double> thresholds) {
+        return with(metadata.withLabelRules(labelRules().withThresholds(thresholds)));
+    }
+
     /** {@return the site templates that override the model's decisions} */
     public SiteTemplates templates() {
         return parts.templates();
@@ -683,6 +736,26 @@ public final class Model {
 
     Model withUnrelated(@Nullable UnrelatedModel other) {
         return new Model(parts.withUnrelated(other), metadata);
+    }
+
+    LabelRules labelRules() {
+        return metadata.labelRules();
+    }
+
+    Optional<SingleTextModel> singleTexts() {
+        return Optional.ofNullable(parts.singleTexts());
+    }
+
+    Model withSingleTexts(SingleTextModel other) {
+        return new Model(parts.withSingleTexts(other), metadata);
+    }
+
+    Optional<PageTuning> pageTuning() {
+        return Optional.ofNullable(parts.pageTuning());
+    }
+
+    Model withPageTuning(PageTuning other) {
+        return new Model(parts.withPageTuning(other), metadata);
     }
 
     Pipeline pipeline() {

@@ -18,9 +18,16 @@ record ModelMetadata(
         ModelOptions options,
         SortedMap<String, String> manifest,
         SortedMap<Long, String> names,
-        List<SelfCheck> selfChecks) {
+        List<SelfCheck> selfChecks,
+        LabelRules labelRules) {
     static final ModelMetadata NONE = new ModelMetadata(
-            Calibration.NONE, DecisionPolicy.STANDARD, ModelOptions.NONE, new TreeMap<>(), new TreeMap<>(), List.of());
+            Calibration.NONE,
+            DecisionPolicy.STANDARD,
+            ModelOptions.NONE,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            List.of(),
+            LabelRules.NONE);
 
     ModelMetadata {
         manifest = Collections.unmodifiableSortedMap(options.writtenTo(manifest));
@@ -29,28 +36,36 @@ record ModelMetadata(
     }
 
     ModelMetadata withCalibration(Calibration other) {
-        return new ModelMetadata(other, policy, options, manifest, names, selfChecks);
+        return new ModelMetadata(other, policy, options, manifest, names, selfChecks, labelRules);
     }
 
+    /** Replaces the policy. If it names another label, that is the only one to drop. */
     ModelMetadata withPolicy(DecisionPolicy other) {
-        return new ModelMetadata(calibration, other, options, manifest, names, selfChecks);
+        LabelRules rules =
+                other.dropLabel().equals(policy.dropLabel()) ? labelRules : labelRules.withFurtherDropLabels(List.of());
+        return new ModelMetadata(calibration, other, options, manifest, names, selfChecks, rules);
+    }
+
+    ModelMetadata withLabelRules(LabelRules other) {
+        return new ModelMetadata(calibration, policy, options, manifest, names, selfChecks, other);
     }
 
     ModelMetadata withOptions(ModelOptions other) {
-        return new ModelMetadata(calibration, policy, other, manifest, names, selfChecks);
+        return new ModelMetadata(calibration, policy, other, manifest, names, selfChecks, labelRules);
     }
 
     /** Replaces the manifest, and the options that the new one mentions. */
     ModelMetadata withManifest(Map<String, String> other) {
         SortedMap<String, String> entries = new TreeMap<>(other);
-        return new ModelMetadata(calibration, policy, options.updatedFrom(entries), entries, names, selfChecks);
+        return new ModelMetadata(
+                calibration, policy, options.updatedFrom(entries), entries, names, selfChecks, labelRules);
     }
 
     ModelMetadata withNames(Map<Long, String> other) {
-        return new ModelMetadata(calibration, policy, options, manifest, new TreeMap<>(other), selfChecks);
+        return new ModelMetadata(calibration, policy, options, manifest, new TreeMap<>(other), selfChecks, labelRules);
     }
 
     ModelMetadata withSelfChecks(List<SelfCheck> other) {
-        return new ModelMetadata(calibration, policy, options, manifest, names, other);
+        return new ModelMetadata(calibration, policy, options, manifest, names, other, labelRules);
     }
 }

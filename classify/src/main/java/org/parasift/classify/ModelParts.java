@@ -14,6 +14,8 @@ import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.template.PageTuning;
+import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.classify.internal.weights.WeightChanges;
@@ -31,6 +33,8 @@ import org.parasift.features.Knowledge;
  * @param languageId null if languages are identified by hand-written rules
  * @param segments null if lines are joined by hand-written rules and never divided
  * @param unrelated null if advertisements and unrelated paragraphs are left to the scorer
+ * @param singleTexts null unless the model was fine-tuned on texts without an article
+ * @param pageTuning null unless fine-tuning also corrects the markup model
  */
 record ModelParts(
         FeatureRecipe recipe,
@@ -45,7 +49,9 @@ record ModelParts(
         SiteTemplates templates,
         @Nullable LanguageIdModel languageId,
         @Nullable SegmentModel segments,
-        @Nullable UnrelatedModel unrelated) {
+        @Nullable UnrelatedModel unrelated,
+        @Nullable SingleTextModel singleTexts,
+        @Nullable PageTuning pageTuning) {
     ModelParts {
         Generation generation = generation(link, scorer);
         if (otherLanguages != null && !generation.hasLayout() && !generation.isNetwork()) {
@@ -70,6 +76,14 @@ record ModelParts(
                         && unrelated.matches(own.network().vectors()))) {
             throw new IllegalArgumentException(
                     "a model for unrelated paragraphs requires a network with the same vocabulary");
+        }
+        if (singleTexts != null
+                && !(scorer instanceof NetworkScorer own
+                        && singleTexts.subwords().matches(own.network().vectors()))) {
+            throw new IllegalArgumentException("a model for single texts requires a network with the same vocabulary");
+        }
+        if (pageTuning != null && !isNetwork) {
+            throw new IllegalArgumentException("fine-tuning for web pages requires a network");
         }
         labels = List.copyOf(labels);
         if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
@@ -114,6 +128,8 @@ record ModelParts(
                 null,
                 Set.of(),
                 SiteTemplates.NONE,
+                null,
+                null,
                 null,
                 null,
                 null);
@@ -215,6 +231,14 @@ record ModelParts(
         return changed(copy -> copy.unrelated = other);
     }
 
+    ModelParts withSingleTexts(SingleTextModel other) {
+        return changed(copy -> copy.singleTexts = other);
+    }
+
+    ModelParts withPageTuning(PageTuning other) {
+        return changed(copy -> copy.pageTuning = other);
+    }
+
     /** Leaves the topic of single paragraphs to the topic filter alone. */
     ModelParts withoutSingleTopic() {
         return unrelated == null ? this : withUnrelated(unrelated.withoutSingleTopic());
@@ -236,7 +260,9 @@ record ModelParts(
                 copy.templates,
                 copy.languageId,
                 copy.segments,
-                copy.unrelated);
+                copy.unrelated,
+                copy.singleTexts,
+                copy.pageTuning);
     }
 
     /** A mutable copy of the parts that can be replaced. */
@@ -251,5 +277,7 @@ record ModelParts(
         private @Nullable LanguageIdModel languageId = languageId();
         private @Nullable SegmentModel segments = segments();
         private @Nullable UnrelatedModel unrelated = unrelated();
+        private @Nullable SingleTextModel singleTexts = singleTexts();
+        private @Nullable PageTuning pageTuning = pageTuning();
     }
 }

@@ -27,7 +27,9 @@ import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.tree.Ensemble;
+import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.unrelated.UnrelatedTuning;
 import org.parasift.features.FeatureRecipe;
@@ -37,13 +39,19 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC", "TOPV",
-        "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "SNGL", "PAGE", "OMIT", "TMPL", "CALI", "POLI", "RULE", "MANI",
+        "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
+        if (model.singleTexts().isPresent()
+                || model.pageTuning().isPresent()
+                || labelRules(model).isPresent()) {
+            return 9;
+        }
         if (model.pipeline().generation().isNetwork()) {
             return model.removesUnrelated() ? 8 : 7;
         }
@@ -73,6 +81,10 @@ final class ModelSections {
         return layout || model.topicFilter().isPresent() || model.fineTuning().isPresent()
                 ? 3
                 : model.secondTrees().isPresent() ? 2 : 1;
+    }
+
+    private static Optional<LabelRules> labelRules(Model model) {
+        return Optional.of(model.labelRules()).filter(rules -> !rules.equals(LabelRules.NONE));
     }
 
     private static Optional<TopicModel> extendedTopic(Model model) {
@@ -117,6 +129,8 @@ final class ModelSections {
         out.optional("SEGM", model.segmentModel().map(SegmentModel::segmenter), Segmenter::write);
         out.optional("UNRL", model.unrelated(), UnrelatedModel::write);
         out.optional("UNRT", model.unrelated().flatMap(UnrelatedModel::tuning), UnrelatedTuning::write);
+        out.optional("SNGL", model.singleTexts(), SingleTextModel::write);
+        out.optional("PAGE", model.pageTuning(), PageTuning::write);
         ModelContainer.writeOmitted(model.omittedRules(), out);
         if (!model.templates().isEmpty()) {
             out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
@@ -127,6 +141,7 @@ final class ModelSections {
             to.writeDouble(model.policy().review());
             to.writeDouble(model.policy().drop());
         });
+        out.optional("RULE", labelRules(model), LabelRules::write);
         out.section("MANI", to -> to.writeMap(model.manifest(), to::writeText, to::writeText));
         out.section("NAME", to -> to.writeMap(model.names(), to::writeLong, to::writeText));
         out.section("GOLD", to -> to.writeAll(currentSelfChecks(model), check -> check.write(to)));
@@ -211,7 +226,9 @@ final class ModelSections {
                     file.optional("SEGM", Segmenter::read)
                             .map(SegmentModel::new)
                             .orElse(null),
-                    readUnrelated(file));
+                    readUnrelated(file),
+                    file.optional("SNGL", SingleTextModel::read).orElse(null),
+                    file.optional("PAGE", PageTuning::read).orElse(null));
             return new Model(parts, metadata);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
@@ -238,7 +255,8 @@ final class ModelSections {
                 ModelOptions.NONE.updatedFrom(manifest),
                 manifest,
                 file.required("NAME", ModelSections::readNames),
-                file.required("GOLD", from -> SelfCheck.readAll(from, labels)));
+                file.required("GOLD", from -> SelfCheck.readAll(from, labels)),
+                file.optional("RULE", LabelRules::read).orElse(LabelRules.NONE));
     }
 
     private static DecisionPolicy readPolicy(ModelReader from) {

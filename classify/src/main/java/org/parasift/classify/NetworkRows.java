@@ -13,6 +13,9 @@ import org.parasift.classify.internal.network.NetworkInputs;
 import org.parasift.classify.internal.network.UnitRow;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.classify.internal.template.PageTuning;
+import org.parasift.classify.internal.unrelated.SingleTextModel;
+import org.parasift.classify.internal.unrelated.SingleTextRow;
 import org.parasift.classify.internal.unrelated.TunableParagraph;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.unrelated.UnrelatedTuning;
@@ -84,6 +87,47 @@ public final class NetworkRows {
     }
 
     /**
+     * {@return a model that adds a regression for single texts to any that it has}
+     *
+     * @param model a model with a network
+     * @param further a regression that was fitted to the model's {@linkplain #singleTextRow rows}
+     */
+    public static Model withSingleTexts(Model model, SingleTextModel further) {
+        return model.withSingleTexts(
+                model.singleTexts().map(own -> own.plus(further)).orElse(further));
+    }
+
+    /**
+     * {@return whether a model has a regression for single texts}
+     *
+     * @param model any model
+     */
+    public static boolean hasSingleTexts(Model model) {
+        return model.singleTexts().isPresent();
+    }
+
+    /**
+     * {@return the inputs of the regression for single texts, or empty if it does not score this text}
+     *
+     * @param classifier a classifier with that regression
+     * @param text an article of one paragraph
+     */
+    public static Optional<SingleTextRow> singleTextRow(ParagraphClassifier classifier, Article text) {
+        return classifier.singleTextRow(text);
+    }
+
+    /**
+     * {@return a model whose fine-tuning also corrects the markup model}
+     *
+     * @param model a model with a network
+     * @param lines the lines that it was fine-tuned on, which are added to any earlier ones
+     */
+    public static Model withPageTuning(Model model, PageTuning lines) {
+        return model.withPageTuning(
+                model.pageTuning().map(own -> own.plus(lines)).orElse(lines));
+    }
+
+    /**
      * Divides and encodes an article as a classifier does, but scores the gaps of every paragraph.
      *
      * @param article the article
@@ -137,6 +181,8 @@ public final class NetworkRows {
                 SiteTemplates.NONE,
                 parts.languageIdModel().orElseThrow(),
                 parts.segmentModel().orElseThrow(),
+                null,
+                null,
                 null);
         return new Model(own, ModelMetadata.NONE);
     }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleAnalysis.Results;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockScores;
+import org.parasift.classify.internal.pass.SingleTextPass;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.RemovalReasons;
 import org.parasift.classify.internal.pipeline.ScoredPage;
@@ -24,6 +25,7 @@ import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.classify.internal.unrelated.SingleTextRow;
 import org.parasift.classify.internal.unrelated.TunableParagraph;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -404,7 +406,8 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Classifies a single text. A blank text, or one with only unknown words, gets the model's prior and is never dropped.
+     * Classifies a single text. With a linear model, a blank text, or one with only unknown words, gets the model's prior and
+     * is never dropped.
      *
      * @param text the text, treated as one paragraph
      * @return the prediction
@@ -413,11 +416,16 @@ public final class ParagraphClassifier {
         return analyzers.use(analyzer -> {
             UnitTable table = analyzeText(analyzer, text);
             // A line of nothing but Markdown syntax has no unit.
-            return verdict(table.size() == 0 ? table.ofLine(0) : table.get(0), new Paragraph(0, 0, 0, text.length()));
+            boolean byLine = table.size() == 0 || model.singleTexts().isPresent();
+            return verdict(byLine ? table.ofLine(0) : table.get(0), new Paragraph(0, 0, 0, text.length()));
         });
     }
 
     private UnitTable analyzeText(Analyzer analyzer, String text) {
+        if (model.singleTexts().isPresent()
+                && !ParagraphSplitter.split("", text).paragraphs().isEmpty()) {
+            return analyzer.analyze(Article.of("", List.of(text)), settings); // as training reads it
+        }
         if (model.pipeline().generation().readsOneLineAsArticle()) {
             Article line = ParagraphSplitter.split("", text);
             if (line.paragraphs().size() == 1) {
@@ -510,13 +518,17 @@ public final class ParagraphClassifier {
                         .get(dropped.segment.getAsInt())
                         .unit()
                 : table(analyzer, body(article)).ofLine(bodyLine);
-        return RemovalReasons.of(
-                dropped.verdict, unit.prediction, model.policy().dropLabel());
+        return RemovalReasons.of(dropped.verdict, unit.prediction, model.dropLabels());
     }
 
     /** Returns what fine-tuning can change in the pass for unrelated paragraphs. */
     List<TunableParagraph> tunable(Article article) {
         return analyzers.use(analyzer -> analyzer.tunable(table(analyzer, article)));
+    }
+
+    /** Returns the inputs of the model for single texts, unless it does not score this article. */
+    Optional<SingleTextRow> singleTextRow(Article article) {
+        return analyzers.use(analyzer -> SingleTextPass.row(table(analyzer, article)));
     }
 
     /** Analyzes an article even if it is cached, so that benchmarks measure every call. Only {@link #anyTopic()} reuses scores. */

@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,9 +57,9 @@ final class PhraseRules {
         }
 
         /** Overrides a prediction. The result has probability 1 and any label that fits its decision. */
-        Verdict override(Verdict old, String dropLabel) {
+        Verdict override(Verdict old, List<String> dropLabels) {
             Decision decision = keep ? Decision.KEEP : Decision.DROP;
-            return new Verdict(old.paragraph(), label(old, dropLabel, keep), 1, decision, old.probabilities());
+            return new Verdict(old.paragraph(), label(old, dropLabels, keep), 1, decision, old.probabilities());
         }
     }
 
@@ -168,16 +169,14 @@ final class PhraseRules {
         return true;
     }
 
-    private static String label(Verdict old, String dropLabel, boolean keep) {
+    private static String label(Verdict old, List<String> dropLabels, boolean keep) {
         List<String> labels = old.probabilities().labels();
-        if (!labels.contains(dropLabel) || old.label().equals(dropLabel) != keep) {
+        if (Collections.disjoint(labels, dropLabels) || dropLabels.contains(old.label()) != keep) {
             return old.label();
         }
-        return keep
-                ? labels.stream()
-                        .filter(label -> !label.equals(dropLabel))
-                        .max((one, other) -> Double.compare(old.probability(one), old.probability(other)))
-                        .orElse(dropLabel)
-                : dropLabel;
+        return labels.stream()
+                .filter(label -> dropLabels.contains(label) != keep)
+                .max((one, other) -> Double.compare(old.probability(one), old.probability(other)))
+                .orElse(old.label());
     }
 }

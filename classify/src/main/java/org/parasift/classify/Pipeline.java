@@ -23,6 +23,7 @@ import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.text.LanguageCheck;
+import org.parasift.classify.internal.weights.LabelThresholds;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureFamily;
 
@@ -39,6 +40,8 @@ final class Pipeline {
         if (labels != 0 && labels != parts.labels().size()) {
             throw new IllegalArgumentException("calibration is for " + labels + " labels, not " + parts.labels());
         }
+        LabelRules rules = metadata.labelRules();
+        rules.requireMatch(parts.labels(), metadata.policy());
         FeatureExtractor extractor = parts.recipe().compile(parts.knowledge());
         parts.scorer().requireColumns(extractor.columns());
         generation = parts.generation();
@@ -56,7 +59,12 @@ final class Pipeline {
                 generation.isNetwork() ? parts.scorer() : TreeModels.withRules(parts.scorer(), parts.omitted()),
                 adjustments(parts),
                 news ? Math.min(outputs, UnitScorer.TOPIC) : outputs,
-                new OutputLayer(parts.labels(), binary, parts.link(), metadata.calibration()));
+                new OutputLayer(
+                        parts.labels(),
+                        binary,
+                        parts.link(),
+                        metadata.calibration(),
+                        news ? LabelThresholds.NONE : rules.thresholds()));
         Optional<TopicFilter> topic = Optional.ofNullable(parts.topic());
         compiled = new CompiledModel(
                 text,
@@ -69,7 +77,11 @@ final class Pipeline {
                 parts.omitted(),
                 parts.templates().index(),
                 Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter),
-                Optional.ofNullable(parts.unrelated()));
+                Optional.ofNullable(parts.unrelated()),
+                Optional.ofNullable(parts.singleTexts()),
+                Optional.ofNullable(parts.pageTuning()),
+                rules.thresholds(),
+                rules.furtherDropLabels().stream().map(parts.labels()::indexOf).toList());
     }
 
     private static PassFactory passes(ModelParts parts) {

@@ -39,13 +39,13 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
                             || SentenceBoundaries.isTerminated(article.text(), range.end()));
         }
 
-        Entry overridden(Phrase phrase, String dropLabel) {
-            return new Entry(index, phrase.override(verdict, dropLabel), phrase.reason());
+        Entry overridden(Phrase phrase, List<String> dropLabels) {
+            return new Entry(index, phrase.override(verdict, dropLabels), phrase.reason());
         }
     }
 
     /** Applies phrase rules to the analysis of an article. */
-    static Predictions of(ArticleAnalysis analysis, Article article, PhraseRules rules, String dropLabel) {
+    static Predictions of(ArticleAnalysis analysis, Article article, PhraseRules rules, List<String> dropLabels) {
         Predictions own = new Predictions(
                 entries(analysis.paragraphs().verdicts()),
                 entries(analysis.segments().verdicts()));
@@ -54,7 +54,7 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
         }
         Map<Integer, Phrase> phrases = own.find(rules, article);
         spread(phrases, analysis.continuations(), own.segments.size());
-        return own.overridden(article, phrases, dropLabel);
+        return own.overridden(article, phrases, dropLabels);
     }
 
     private static List<Entry> entries(List<Verdict> verdicts) {
@@ -116,14 +116,14 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
                 .reduce(Phrase::orBetter);
     }
 
-    private Predictions overridden(Article article, Map<Integer, Phrase> phrases, String dropLabel) {
+    private Predictions overridden(Article article, Map<Integer, Phrase> phrases, List<String> dropLabels) {
         List<Entry> newParagraphs = new ArrayList<>();
         List<Entry> newSegments = new ArrayList<>();
         for (List<Entry> group : segmentsByParagraph()) {
             List<Entry> own = new ArrayList<>();
             for (Entry entry : group) {
                 Phrase phrase = phrases.get(entry.index);
-                own.add(phrase == null ? entry : entry.overridden(phrase, dropLabel));
+                own.add(phrase == null ? entry : entry.overridden(phrase, dropLabels));
             }
             Optional<Phrase> best = best(group.stream().map(Entry::index), phrases);
             // A drop phrase takes the whole paragraph unless a sentence of it would remain.
@@ -132,8 +132,8 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
                     && own.stream().noneMatch(entry -> entry.isKeptSentence(article));
             Optional<Phrase> deciding = best.filter(phrase -> phrase.keep() || takesAll);
             Entry before = paragraphs.get(newParagraphs.size());
-            Entry paragraph =
-                    deciding.map(phrase -> before.overridden(phrase, dropLabel)).orElse(before);
+            Entry paragraph = deciding.map(phrase -> before.overridden(phrase, dropLabels))
+                    .orElse(before);
             newParagraphs.add(paragraph);
             newSegments.addAll(takesAll ? List.of(paragraph) : own);
         }

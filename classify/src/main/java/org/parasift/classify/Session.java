@@ -8,7 +8,7 @@ import org.parasift.text.Article;
 
 /**
  * Classifies paragraphs with reusable buffers, for one thread. Open a text or an article, then classify its paragraphs.
- * Results are valid until the next call. Only opening an article with a news model allocates.
+ * Results are valid until the next call. Only a news model allocates: for an article, and for a text if it was fine-tuned.
  */
 public final class Session {
     private final Analyzer analyzer;
@@ -62,7 +62,7 @@ public final class Session {
      * Classifies a paragraph of the open text.
      *
      * @param paragraph the paragraph's index
-     * @return the index of the most probable label
+     * @return the index of the predicted label
      * @throws IndexOutOfBoundsException if there is no such paragraph
      */
     public int classify(int paragraph) {

@@ -6,7 +6,7 @@ import org.parasift.text.Paragraph;
  * Holds the prediction for a paragraph.
  *
  * @param paragraph the paragraph's position in its article
- * @param label the most probable label; the first one in a tie
+ * @param label the predicted label: the most probable one, unless the model has {@linkplain Model#labelThresholds thresholds}
  * @param probability the probability of that label
  * @param decision the result of the model's {@link DecisionPolicy}
  * @param probabilities the probabilities of all labels
@@ -23,7 +23,7 @@ public record Verdict(
      * Creates a prediction with {@link Basis#PARAGRAPH}.
      *
      * @param paragraph the paragraph's position in its article
-     * @param label the most probable label
+     * @param label the predicted label
      * @param probability the probability of that label
      * @param decision the decision
      * @param probabilities the probabilities of all labels

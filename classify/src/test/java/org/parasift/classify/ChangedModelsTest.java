@@ -127,6 +127,16 @@ class ChangedModelsTest {
                 new Change("compact", m -> m.compact(2)),
                 new Change("fineTuned", m -> m.fineTuned(FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
                 new Change("keepOtherLanguages", Model::keepOtherLanguages),
+                new Change(
+                        "withDropLabels",
+                        model -> model.withDropLabels(
+                                model.labels().subList(1, model.labels().size()))),
+                new Change(
+                        "withLabelThresholds",
+                        model -> model.withLabelThresholds(
+                                random.doubles(model.labels().size(), 0.1, 0.9)
+                                        .boxed()
+                                        .toList())),
                 new Change("keepUnrelated", Model::keepUnrelated),
                 new Change("with", m -> m.with(calibration)),
                 new Change("with", m -> m.with(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),

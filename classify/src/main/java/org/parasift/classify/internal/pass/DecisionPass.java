@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.List;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
@@ -17,14 +18,26 @@ import org.parasift.classify.internal.unit.UnitTable;
  * @param policy the thresholds
  * @param offTopicPolicy the thresholds for an off-topic article
  * @param guardsSingleLine whether {@link FixedRule#SINGLE_LINE} applies
+ * @param markupPolicy the thresholds for scores of the markup model
+ * @param furtherDropLabels the indices of the labels whose probabilities count towards that of the drop label
  */
-public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy, boolean guardsSingleLine)
+public record DecisionPass(
+        DecisionPolicy policy,
+        DecisionPolicy offTopicPolicy,
+        boolean guardsSingleLine,
+        DecisionPolicy markupPolicy,
+        List<Integer> furtherDropLabels)
         implements Pass {
     /** The probability from which a model counts as certain. */
     private static final double CERTAIN = 0.9;
 
     /** The index of the spam label in a news or markup model. */
     private static final int SPAM = 1;
+
+    /** Creates the pass for a model that removes one label. */
+    public DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy, boolean guardsSingleLine) {
+        this(policy, offTopicPolicy, guardsSingleLine, policy, List.of());
+    }
 
     @Override
     public void run(UnitTable table) {
@@ -39,7 +52,9 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
         UnitPrediction prediction = unit.prediction;
         boolean byMarkup = prediction.scores().scorer().readsMarkup();
         int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());
-        unit.decision = dropLabel < 0 ? Decision.KEEP : byThresholds(prediction.probabilities()[dropLabel], topic);
+        unit.decision = dropLabel < 0
+                ? Decision.KEEP
+                : byThresholds(policyFor(unit), dropProbability(prediction, dropLabel), topic);
         if (unit.basis.isUnreadable()) {
             unit.decision = Decision.REVIEW;
         }
@@ -64,21 +79,35 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
         }
     }
 
-    private Decision byThresholds(double probability, Topic.Status topic) {
+    private DecisionPolicy policyFor(Unit unit) {
+        return unit.prediction.scores().scorer().readsMarkup() ? markupPolicy : policy;
+    }
+
+    private double dropProbability(UnitPrediction prediction, int dropLabel) {
+        double sum = prediction.probabilities()[dropLabel];
+        if (!prediction.scores().scorer().readsMarkup()) {
+            for (int i = 0; i < furtherDropLabels.size(); i++) {
+                sum += prediction.probabilities()[furtherDropLabels.get(i)];
+            }
+        }
+        return sum;
+    }
+
+    private Decision byThresholds(DecisionPolicy own, double probability, Topic.Status topic) {
         boolean removed = topic == Topic.Status.OFF_TOPIC && offTopicPolicy.decide(probability) == Decision.DROP;
-        return removed ? Decision.DROP : policy.decide(probability);
+        return removed ? Decision.DROP : own.decide(probability);
     }
 
     private boolean topicChangesDecision(Unit unit) {
         return unit.prediction.isDecidedByTopic()
-                && policy.decide(unit.prediction.ownSpamProbability()) != unit.decision;
+                && policyFor(unit).decide(unit.prediction.ownSpamProbability()) != unit.decision;
     }
 
     /** Returns whether only a linear model's bias, or an uncertain guess from pretrained vectors, would drop a unit. */
-    private static boolean lacksEvidence(Unit unit, int dropLabel) {
+    private boolean lacksEvidence(Unit unit, int dropLabel) {
         UnitScores scores = unit.prediction.scores();
         return !scores.knowsFeatures()
-                || (unit.prediction.probabilities()[dropLabel] < CERTAIN
+                || (dropProbability(unit.prediction, dropLabel) < CERTAIN
                         && scores.scorer().reliesOnVectors(scores.index()));
     }
 

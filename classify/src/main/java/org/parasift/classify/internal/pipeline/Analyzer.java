@@ -29,6 +29,7 @@ public final class Analyzer implements ArticleAnalyzer {
     private final TextModelScorer scorer;
     private final Passes passes;
     private final Pass unrelatedBlocks;
+    private final Pass taughtBlocks;
     private final Optional<EnglishCheck> englishCheck;
     private final UnitTable textTable;
     private final UnitTable pageTable;
@@ -45,6 +46,9 @@ public final class Analyzer implements ArticleAnalyzer {
         this.scorer = new TextModelScorer(model.text());
         this.passes = factory.passes(model, scorer);
         this.unrelatedBlocks = model.unrelatedPass(scorer);
+        this.taughtBlocks = model.pageTuning()
+                .<Pass>map(lines -> new TaughtBlockPass(model, lines, () -> new Analyzer(factory, model)))
+                .orElse(Pass.SKIP);
         this.englishCheck = model.language().map(LanguageDetector::englishCheck);
         this.textTable =
                 new UnitTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
@@ -112,7 +116,7 @@ public final class Analyzer implements ArticleAnalyzer {
         try {
             PageStory story = PageStory.of(page, model, englishCheck);
             analyzeStory(story, settings);
-            Passes pagePasses = new PagePasses(page, story, textTable).with(passes, unrelatedBlocks);
+            Passes pagePasses = new PagePasses(page, story, textTable).with(passes, taughtBlocks, unrelatedBlocks);
             pageTable.reset(settings);
             pageTable.setSource(page.article());
             pagePasses.run(pageTable);

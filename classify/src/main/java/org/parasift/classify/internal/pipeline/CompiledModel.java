@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.pipeline;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -9,17 +10,23 @@ import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.pass.LanguagePass;
+import org.parasift.classify.internal.pass.SingleTextPass;
 import org.parasift.classify.internal.pass.TemplatePass;
 import org.parasift.classify.internal.pass.TopicPass;
 import org.parasift.classify.internal.pass.UnrelatedPass;
 import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.SingleTextScorer;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.weights.LabelThresholds;
 
 /**
  * The parts of a model in the form that the passes use. Immutable and thread-safe.
@@ -35,6 +42,10 @@ import org.parasift.classify.internal.unrelated.UnrelatedModel;
  * @param templates the site templates
  * @param segmenter joins and divides lines; if empty, lines are joined by rules and never divided
  * @param unrelated finds advertisements and paragraphs on another topic
+ * @param singleTexts scores a text without an article, if the model was fine-tuned on such texts
+ * @param pageTuning the lines that the model was fine-tuned on; if empty, fine-tuning does not correct the markup model
+ * @param labelThresholds select the label of a text that {@code singleTexts} scores
+ * @param furtherDropLabels the indices of the labels that are removed along with that of the policy
  */
 public record CompiledModel(
         TextModel text,
@@ -47,7 +58,20 @@ public record CompiledModel(
         Set<FixedRule> omittedRules,
         TemplateIndex templates,
         Optional<Segmenter> segmenter,
-        Optional<UnrelatedModel> unrelated) {
+        Optional<UnrelatedModel> unrelated,
+        Optional<SingleTextModel> singleTexts,
+        Optional<PageTuning> pageTuning,
+        LabelThresholds labelThresholds,
+        List<Integer> furtherDropLabels) {
+    /** Returns the thresholds for the markup model's scores. Fine-tuning does not move them, but the user can. */
+    DecisionPolicy markupPolicy() {
+        if (pageTuning.isEmpty() || !pageTuning.get().isForTextOnly(policy.drop())) {
+            return policy;
+        }
+        double original = topicPolicy.drop();
+        return new DecisionPolicy(policy.dropLabel(), Math.min(policy.review(), original), original);
+    }
+
     /** Returns whether a hand-set rule applies. */
     public boolean uses(FixedRule rule) {
         return !omittedRules.contains(rule);
@@ -80,6 +104,19 @@ public record CompiledModel(
         return unrelated.isPresent() && text.scorer() instanceof NetworkScorer own
                 ? new UnrelatedPass(scorer, unrelated.get(), own.network().vectors(), topicPolicy)
                 : Pass.SKIP;
+    }
+
+    /** Creates the pass for single texts, if the model has one. */
+    Pass singleTextPass(TextModelScorer scorer) {
+        if (singleTexts.isEmpty() || !(text.scorer() instanceof NetworkScorer own)) {
+            return Pass.SKIP;
+        }
+        OutputLayer layer = OutputLayer.logistic(text.outputLayer().labels(), labelThresholds);
+        return new SingleTextPass(
+                scorer,
+                new SingleTextScorer(
+                        singleTexts.get(), text.extractor(), own.network().vectors(), layer),
+                topicPolicy);
     }
 
     /** Creates the pass that applies the site templates, if there are any. */

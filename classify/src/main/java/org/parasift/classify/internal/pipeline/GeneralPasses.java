@@ -18,7 +18,7 @@ public final class GeneralPasses implements PassFactory {
                 scoring(scorer),
                 Pass.SKIP,
                 List.of(),
-                new DecisionPass(model.policy(), model.topicPolicy(), false),
+                new DecisionPass(model.policy(), model.topicPolicy(), false, model.policy(), model.furtherDropLabels()),
                 model.templatePass(scorer),
                 Pass.SKIP);
     }

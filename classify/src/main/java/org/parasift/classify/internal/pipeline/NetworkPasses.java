@@ -27,7 +27,8 @@ public final class NetworkPasses implements PassFactory {
         NetworkScorer network = (NetworkScorer) model.text().scorer();
         boolean cleansOtherLanguages =
                 network.cleansOtherLanguages() || model.languageNeutral().isPresent();
-        DecisionPass decision = new DecisionPass(model.policy(), model.topicPolicy(), false);
+        DecisionPass decision =
+                new DecisionPass(model.policy(), model.topicPolicy(), false, model.markupPolicy(), List.of());
         List<Pass> rescoring = new ArrayList<>();
         if (network.hasSafeguards()) {
             rescoring.add(new CaptionPass(scorer));
@@ -40,6 +41,7 @@ public final class NetworkPasses implements PassFactory {
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
             rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE));
         }
+        rescoring.add(model.singleTextPass(scorer));
         return new Passes(
                 new UnitLayoutPass(scorer.text(), reader(model)),
                 model.languagePass(scorer),

@@ -20,13 +20,13 @@ import org.parasift.classify.internal.weights.Logistic;
  */
 record PagePasses(ScoredPage page, PageStory story, UnitTable storyTable) {
     /** Returns the passes, given those of the text model, which also decide the blocks. */
-    Passes with(Passes text, Pass unrelated) {
+    Passes with(Passes text, Pass taught, Pass unrelated) {
         return new Passes(
                 table -> table.addParagraphs(page.article()),
                 this::copyLanguage,
                 table -> table.score(page.scorer()),
                 this::copyTopic,
-                List.of(this::rescoreUnmarkedBlocks, unrelated, this::rescoreErrorPage),
+                List.of(this::rescoreUnmarkedBlocks, taught, unrelated, this::rescoreErrorPage),
                 text.decision(),
                 text.templates(),
                 Pass.SKIP);

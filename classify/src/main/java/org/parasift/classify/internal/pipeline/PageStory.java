@@ -34,7 +34,7 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
         BlockScores blocks = page.scorer().blocks();
         boolean wholePage =
                 IntStream.range(0, page.article().paragraphs().size()).anyMatch(blocks::isUnmarked);
-        Article story = wholePage ? page.article() : keptBlocks(page.article(), blocks, model.policy());
+        Article story = wholePage ? page.article() : keptBlocks(page.article(), blocks, model.markupPolicy());
         return new PageStory(story, wholePage, isEnglish(story, page.declaredLanguage(), check));
     }
 

@@ -11,6 +11,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.score.RuleScorer;
+import org.parasift.classify.internal.score.SingleTextScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
 import org.parasift.classify.internal.unit.UnitPrediction;
@@ -20,6 +21,7 @@ public final class RemovalReasons {
     private static final String OFF_TOPIC = "article is off-topic";
     private static final String OUTSIDE = "outside the main text of the page";
     private static final String NOTICE = "navigation, credit or notice";
+    private static final String TAUGHT = "resembles text labelled as spam";
     private static final String WORDING = "wording typical of boilerplate";
 
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
@@ -39,12 +41,15 @@ public final class RemovalReasons {
     }
 
     /** Returns the reason that the scores of a dropped unit give. */
-    public static String of(Verdict verdict, UnitPrediction prediction, String dropLabel) {
+    public static String of(Verdict verdict, UnitPrediction prediction, List<String> dropLabels) {
         if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
             return scorer.template().reason();
         }
         if (prediction.scores().scorer() instanceof UnrelatedScorer scorer) {
             return prediction.isDecidedByTopic() ? OFF_TOPIC : ofUnrelated(scorer);
+        }
+        if (prediction.scores().scorer() instanceof SingleTextScorer) {
+            return TAUGHT;
         }
         if (prediction.scores().scorer().readsMarkup()) {
             return ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
@@ -57,12 +62,12 @@ public final class RemovalReasons {
         if (verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
             return ofLine(prediction.explain(verdict).reasons());
         }
-        return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabel);
+        return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabels);
     }
 
     private static String ofUnrelated(UnrelatedScorer scorer) {
         if (scorer.isTaught()) {
-            return "resembles text labelled as spam";
+            return TAUGHT;
         }
         return switch (scorer.content()) {
             case SOFT_NEWS, INSERTION -> "unrelated to the topic";
@@ -82,8 +87,8 @@ public final class RemovalReasons {
         };
     }
 
-    private static String ofParagraph(Explanation explanation, String dropLabel) {
-        double sign = explanation.label().equals(dropLabel) ? 1 : -1;
+    private static String ofParagraph(Explanation explanation, List<String> dropLabels) {
+        double sign = dropLabels.contains(explanation.label()) ? 1 : -1;
         String general = "no evidence that it belongs to the story";
         String specific = "";
         double strongest = 0;

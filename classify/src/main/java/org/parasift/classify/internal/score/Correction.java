@@ -55,6 +55,16 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
         }
     }
 
+    /** Returns what some features add to the score, without the scale and the bias. */
+    public double change(FeatureVector features) {
+        features.find(weights.table());
+        double sum = 0;
+        for (int i = 0; i < features.size(); i++) {
+            sum += contribution(features, i);
+        }
+        return sum;
+    }
+
     private static void add(double term, double[] scores) {
         scores[0] += term;
         if (scores.length > 1) {

@@ -45,23 +45,13 @@ public final class UnitPrediction {
         } else {
             outputLayer.apply(scores.values(), probabilities);
         }
-        label = mostProbableLabel();
+        label = outputLayer.thresholds().select(probabilities);
     }
 
     /** Drops the references to the last scores and topic, which may belong to another table. */
     void release(UnitScores own) {
         scores = own;
         topic = ArticleTopic.NONE;
-    }
-
-    private int mostProbableLabel() {
-        int best = 0;
-        for (int i = 1; i < probabilities.length; i++) {
-            if (probabilities[i] > probabilities[best]) {
-                best = i;
-            }
-        }
-        return best;
     }
 
     /** Returns the scores behind the prediction. */
@@ -79,7 +69,7 @@ public final class UnitPrediction {
         return scores.scorer().outputLayer().labels();
     }
 
-    /** Returns the index of the most probable label; the first one in a tie. */
+    /** Returns the index of the predicted label. */
     public int label() {
         return label;
     }
@@ -91,7 +81,7 @@ public final class UnitPrediction {
 
     /** Returns whether a news or markup model considers the unit more likely spam than not. */
     public boolean isSpam() {
-        return label == 1;
+        return probabilities[1] > probabilities[0];
     }
 
     /** Returns the spam probability that a news or markup model gives the unit. */

@@ -70,7 +70,7 @@ public final class Regression {
         return terms;
     }
 
-    static double fixedPoint(double value) {
+    public static double fixedPoint(double value) {
         return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
     }
 

@@ -87,7 +87,8 @@ public final class UnrelatedTuning {
         return changes;
     }
 
-    private double score(ParagraphWords words) {
+    /** Returns the function's value for the paragraph that was read last. */
+    public double score(ParagraphWords words) {
         double sum = along(words.vectorSum(0, words.size()));
         for (int i = 0; i < words.size(); i++) {
             sum += weight(words.row(i));

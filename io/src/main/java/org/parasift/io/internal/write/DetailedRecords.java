@@ -1,6 +1,7 @@
 package org.parasift.io.internal.write;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +74,9 @@ public record DetailedRecords(String dropLabel) {
 
     private String reasonToKeep(Verdict verdict) {
         if (!verdict.probabilities().labels().contains(dropLabel)) {
-            return "most probable label";
+            boolean isMostProbable =
+                    Arrays.stream(verdict.probabilities().toArray()).allMatch(other -> other <= verdict.probability());
+            return isMostProbable ? "most probable label" : "label with a lower threshold";
         }
         return switch (verdict.decision()) {
             case KEEP -> "unlikely to be boilerplate";
