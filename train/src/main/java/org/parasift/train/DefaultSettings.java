@@ -16,10 +16,13 @@ import org.parasift.train.fit.TrainerSpec;
  * on a few dozen rows is too noisy to rank close candidates, so another one must be clearly better to replace that.
  */
 public final class DefaultSettings {
-    /** Data with more rows or characters gets the fast default without a comparison. */
+    /** Data with more rows or characters is not small. */
     private static final int MAX_ROWS = 5_000;
 
     private static final long MAX_CHARS = 8_000_000;
+
+    /** Up to this number of rows, the exact solution is still compared with the fast default, which gradually catches up. */
+    private static final int MAX_COMPARED_ROWS = 20_000;
 
     private static final TrainerSpec EXACT = TrainerSpec.parse("liblinear(cost=30)");
 
@@ -34,7 +37,8 @@ public final class DefaultSettings {
         FeatureRecipe recipe = TrainRun.usualRecipe(corpus.plain());
         Choice.Candidate fast = new Choice.Candidate(TrainerSpec.USUAL, Optional.of(recipe), name);
         // With on-topic and spam, layout matters more than meaning, and fine-tuning is the method for few labels.
-        if (vectors.isEmpty() && (FineTuneRun.supports(corpus) || !isSmall(corpus))) {
+        boolean isForCleaning = !corpus.plain() && FineTuneRun.supports(corpus);
+        if (vectors.isEmpty() && (isForCleaning || !isWithin(MAX_COMPARED_ROWS, corpus))) {
             return List.of(fast);
         }
         FeatureRecipe combined = Recipes.withVectors(recipe, vectors.orElseGet(VectorTable::builtIn), true);
@@ -46,8 +50,12 @@ public final class DefaultSettings {
 
     /** Returns whether the data is small enough for pretrained vectors to help. */
     static boolean isSmall(Corpus corpus) {
+        return isWithin(MAX_ROWS, corpus);
+    }
+
+    private static boolean isWithin(int maxRows, Corpus corpus) {
         List<Example> rows = corpus.counted();
-        return rows.size() <= MAX_ROWS
+        return rows.size() <= maxRows
                 && rows.stream().mapToLong(row -> row.text().length()).sum() <= MAX_CHARS;
     }
 }

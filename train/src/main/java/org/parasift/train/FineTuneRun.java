@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -28,12 +26,15 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.tuning.LabelAgreement;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Cross-validates a fine-tuned model and one trained from scratch on the same folds, and writes the better one. This is what
  * {@code parasift train} does by default. Articles that trained the base model are used for training but are not scored.
+ *
+ * <p>For single texts, the fine-tuned model is always written, because one from scratch cannot clean articles.
  */
 public final class FineTuneRun {
     private static final List<String> LABELS = List.of("on-topic", "spam");
@@ -89,9 +90,9 @@ public final class FineTuneRun {
         this.tuned = tuner.fit(corpus);
     }
 
-    /** Returns whether data can be fine-tuned on: articles labelled {@code on-topic} and {@code spam}. */
+    /** Returns whether data can be fine-tuned on: articles or single texts labelled {@code on-topic} and {@code spam}. */
     public static boolean supports(Corpus corpus) {
-        return !corpus.plain() && corpus.labels().equals(LABELS);
+        return corpus.labels().equals(LABELS);
     }
 
     /**
@@ -103,10 +104,20 @@ public final class FineTuneRun {
      */
     public static Result run(Corpus corpus, TrainRun.Settings settings, Base base, TrainRun.Progress progress)
             throws IOException {
+        return run(corpus, settings, base, LabelOptions.DEFAULT, progress);
+    }
+
+    /** Does the same, with options for the labels of single texts. Internal to Parasift. */
+    public static Result run(
+            Corpus corpus, TrainRun.Settings settings, Base base, LabelOptions options, TrainRun.Progress progress)
+            throws IOException {
         if (!supports(corpus)) {
-            throw new IllegalArgumentException("fine-tuning requires articles labelled " + LABELS);
+            throw new IllegalArgumentException("fine-tuning requires the labels " + LABELS);
         }
         TrainingOutput.requireFile(settings.output());
+        if (corpus.plain()) {
+            return new TableRun(corpus, settings, base, options).run(progress);
+        }
         progress.step("fine-tuning", 1, STEPS);
         return new FineTuneRun(corpus, settings, base).run(progress);
     }
@@ -114,7 +125,8 @@ public final class FineTuneRun {
     private Result run(TrainRun.Progress progress) throws IOException {
         progress.step("training from scratch", 2, STEPS);
         List<Fold> scratchFolds = new ArrayList<>();
-        TrainedModel scratch = TrainRun.train(corpus, settings, List.of(), (what, done, of) -> {}, scratchFolds::add);
+        TrainedModel scratch = TrainRun.train(
+                corpus, settings, LabelOptions.MOST_PROBABLE, List.of(), (what, done, of) -> {}, scratchFolds::add);
         progress.step("cross-validating the fine-tuned model", 3, STEPS);
         List<Fold> tunedFolds = crossValidate(scratch.split());
         Scored heldOut = scored(scratch.predictions(), tunedFolds);
@@ -122,8 +134,9 @@ public final class FineTuneRun {
         if (siteSplit.isPresent()) {
             progress.step("cross-validating by site", 4, STEPS);
         }
-        Optional<Scored> bySite = siteSplit.map(sites ->
-                scored(TrainRun.crossValidate(corpus, settings, sites), allKnown ? List.of() : crossValidate(sites)));
+        Optional<Scored> bySite = siteSplit.map(sites -> scored(
+                TrainRun.crossValidate(corpus, settings, sites, LabelOptions.MOST_PROBABLE),
+                allKnown ? List.of() : crossValidate(sites)));
         Baseline baseline = baseline(heldOut);
         Optional<String> forScratch = reasonForScratch(heldOut, bySite, baseline);
 
@@ -136,10 +149,7 @@ public final class FineTuneRun {
                 candidates(heldOut, bySite, baseline, forScratch.isEmpty()),
                 forScratch.orElseGet(() -> reasonForFineTuning(heldOut, baseline)));
         List<String> warnings = warnings();
-        if (baseline.anyTopic().filter(FineTuneRun::contradictsLabels).isPresent()) {
-            warnings.add("THE LABELS MAY BE REVERSED: the " + base.name() + " model contradicts most labels of both"
-                    + " classes. Label the story on-topic, and what should be removed spam.");
-        }
+        baseline.anyTopic().flatMap(ofBase -> reversedLabels(base, ofBase)).ifPresent(warnings::add);
         if (forScratch.isPresent()) {
             warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
                     + base.name() + " model removes. Check it on other articles.");
@@ -155,8 +165,13 @@ public final class FineTuneRun {
         return new Result(result, selection);
     }
 
-    private static boolean contradictsLabels(Decisions decisions) {
-        return decisions.recall() < 0.5 && decisions.kept() < 0.5;
+    /** Returns a warning if the base model's decisions contradict most labels of both classes. */
+    static Optional<String> reversedLabels(Base base, Decisions decisions) {
+        if (decisions.recall() >= 0.5 || decisions.kept() >= 0.5) {
+            return Optional.empty();
+        }
+        return Optional.of("THE LABELS MAY BE REVERSED: the " + base.name() + " model contradicts most labels of both"
+                + " classes. Label the story on-topic, and what should be removed spam.");
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
@@ -301,24 +316,7 @@ public final class FineTuneRun {
     private TrainedModel fineTuned(TrainedModel scratch, List<Fold> folds) {
         List<Prediction> predictions = scorable(predictions(folds));
         Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, known, tuned.policy());
-        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
-        TrainingManifest.of(corpus, scratch.split(), evaluation, tuned.recipe(), settings.trainer(), settings.seed())
-                .forEach((key, value) -> {
-                    if (key.startsWith("data.") || key.equals("seed") || (key.startsWith("scores.") && !allKnown)) {
-                        manifest.putIfAbsent(key, value);
-                    }
-                });
-        manifest.putIfAbsent("scores.heldOut", "none: all articles trained the base model");
-        manifest.put("base", base.name());
-        manifest.put("calibration", "that of the base model");
-        List<String> warnings = new ArrayList<>(TrainedModel.dataWarnings(corpus));
-        if (scratch.split().folds() < 2) {
-            warnings.add("all articles form one group, so the scores are those of the model before fine-tuning.");
-        }
-        if (corpus.counted().size() > FineTuner.MOST_PARAGRAPHS) {
-            warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
-        }
-        return new TrainedModel(scratch.split(), evaluation, predictions, tuned.withManifest(manifest), warnings);
+        return TrainedModel.fineTuned(tuned, base.name(), corpus, settings, scratch.split(), evaluation, predictions);
     }
 
     private List<Candidate> candidates(Scored heldOut, Optional<Scored> bySite, Baseline baseline, boolean fineTuned) {

@@ -19,6 +19,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.tuning.LabelOptions;
 
 /** Cross-validates, calibrates and fits a model on the counted rows. A positive {@code maxFeatures} compacts it. */
 record LinearTraining(
@@ -36,7 +37,7 @@ record LinearTraining(
      * @param begins receives the index of a fold when work on it begins, and the number of folds for the final fit
      * @param done receives each fold, in order
      */
-    TrainedModel train(List<String> tried, IntConsumer begins, Consumer<Fold> done) {
+    TrainedModel train(LabelOptions options, List<String> tried, IntConsumer begins, Consumer<Fold> done) {
         // The final fit is independent of the folds, so it uses the core that the last fold leaves idle.
         ForkJoinTask<Model> onAll = ForkJoinTask.adapt(() -> {
             Model model = rows.fit(trainer, seed);
@@ -54,7 +55,8 @@ record LinearTraining(
             onAll.fork();
         }
         CalibrationChoice chosen = calibrate(heldOut);
-        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, chosen.predictions());
+        ThresholdChoice thresholds = ThresholdChoice.of(chosen.folds(), corpus.labels(), options);
+        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, thresholds.predictions());
         begins.accept(split.folds());
         SortedMap<String, String> manifest =
                 TrainingManifest.of(corpus, split, evaluation, rows.recipe(), trainer, seed);
@@ -67,13 +69,17 @@ record LinearTraining(
         }
         Model model = compact(onAll.join().with(chosen.calibration())).withGolden(Fitter.GOLDEN);
         manifest.putAll(rows.provenance(trainer));
-        return new TrainedModel(
-                split, evaluation, chosen.predictions(), model.withManifest(manifest), warnings(tried.size()));
+        model = thresholds.applyTo(model.withManifest(manifest));
+        if (!options.dropLabels().isEmpty()) {
+            model = model.withDropLabels(options.dropLabels());
+        }
+        return new TrainedModel(split, evaluation, thresholds.predictions(), model, warnings(tried.size()));
     }
 
     /** Returns calibrated out-of-fold predictions, fold by fold. */
-    List<Prediction> crossValidate() {
-        return calibrate(heldOut(fold -> {}, fold -> {})).predictions();
+    List<Prediction> crossValidate(LabelOptions options) {
+        CalibrationChoice calibrated = calibrate(heldOut(fold -> {}, fold -> {}));
+        return ThresholdChoice.of(calibrated.folds(), corpus.labels(), options).predictions();
     }
 
     /** Returns the uncalibrated predictions for each fold. */

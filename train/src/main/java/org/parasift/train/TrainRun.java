@@ -27,6 +27,7 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
  * Trains a linear model from scratch: reads labelled data, cross-validates, fits on all rows, and writes the model with its
@@ -175,11 +176,18 @@ public final class TrainRun {
      */
     public static Result run(Corpus data, Settings settings, Optional<Choice> choice, Progress progress)
             throws IOException {
+        return run(data, settings, choice, LabelOptions.MOST_PROBABLE, progress);
+    }
+
+    /** Does the same with label thresholds or other labels to drop. Internal to Parasift. */
+    public static Result run(
+            Corpus data, Settings settings, Optional<Choice> choice, LabelOptions options, Progress progress)
+            throws IOException {
         TrainingOutput.requireFile(settings.output());
         Corpus corpus = data.trainable();
         List<String> tried = choice.map(Choice::lines).orElse(List.of());
-        TrainedModel trained =
-                train(corpus, settings, tried, progress, fold -> progress.fold(fold.model(), fold.predictions()));
+        TrainedModel trained = train(
+                corpus, settings, options, tried, progress, fold -> progress.fold(fold.model(), fold.predictions()));
         int steps = trained.split().folds() + 3;
         progress.step("writing", steps - 1, steps);
         Result result = write(
@@ -189,7 +197,12 @@ public final class TrainRun {
     }
 
     static TrainedModel train(
-            Corpus corpus, Settings settings, List<String> tried, Progress progress, Consumer<Fold> done) {
+            Corpus corpus,
+            Settings settings,
+            LabelOptions options,
+            List<String> tried,
+            Progress progress,
+            Consumer<Fold> done) {
         FeatureRecipe recipe = settings.recipeFor(corpus);
         recipe.compile(); // reports an invalid recipe on this thread
         // Extraction and splitting run in parallel, because neither keeps two cores busy.
@@ -199,7 +212,7 @@ public final class TrainRun {
         int folds = split.folds();
         IntConsumer begins = fold -> progress.step(
                 fold < folds ? "fold " + (fold + 1) + " of " + folds : "fitting on all rows", fold + 1, folds + 3);
-        return settings.training(corpus, split, extraction.join()).train(tried, begins, done);
+        return settings.training(corpus, split, extraction.join()).train(options, tried, begins, done);
     }
 
     /**
@@ -207,9 +220,17 @@ public final class TrainRun {
      * unless the data has articles from several sites and the settings hold out articles.
      */
     public static Optional<Scores> onUnseenSites(Corpus corpus, Settings settings) {
+        return onUnseenSites(corpus, settings, LabelOptions.MOST_PROBABLE);
+    }
+
+    /** Does the same with label thresholds. Internal to Parasift. */
+    public static Optional<Scores> onUnseenSites(Corpus corpus, Settings settings, LabelOptions options) {
         return siteSplit(corpus, settings)
                 .map(split -> Scores.of(
-                        corpus.labels(), crossValidate(corpus, settings, split), settings.seed(), Intervals.NONE));
+                        corpus.labels(),
+                        crossValidate(corpus, settings, split, options),
+                        settings.seed(),
+                        Intervals.NONE));
     }
 
     static Optional<Split> siteSplit(Corpus corpus, Settings settings) {
@@ -222,9 +243,9 @@ public final class TrainRun {
     }
 
     /** Returns calibrated out-of-fold predictions, fold by fold. */
-    static List<Prediction> crossValidate(Corpus corpus, Settings settings, Split split) {
+    static List<Prediction> crossValidate(Corpus corpus, Settings settings, Split split, LabelOptions options) {
         return settings.training(corpus, split, new ExtractedRows(corpus.counted(), settings.recipeFor(corpus)))
-                .crossValidate();
+                .crossValidate(options);
     }
 
     /** Writes the model, its manifest and its metrics. */

@@ -2,12 +2,19 @@ package org.parasift.train;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** A model and its cross-validation, before anything is written. */
@@ -16,17 +23,72 @@ record TrainedModel(
     /** With fewer rows, a warning says that the scores are unreliable. */
     private static final int ENOUGH_ROWS = 1000;
 
+    /** A warning counts any further labels. */
+    private static final int NAMED_LABELS = 5;
+    /** Completes the manifest of a fine-tuned model with its data and scores. */
+    static TrainedModel fineTuned(
+            Model tuned,
+            String baseName,
+            Corpus corpus,
+            TrainRun.Settings settings,
+            Split split,
+            Evaluation evaluation,
+            List<Prediction> predictions) {
+        Set<String> known = Set.copyOf(evaluation.leaked());
+        boolean isHeldOut = corpus.counted().stream()
+                .anyMatch(row -> !known.contains(row.article().id()));
+        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
+        TrainingManifest.of(corpus, split, evaluation, tuned.recipe(), settings.trainer(), settings.seed())
+                .forEach((key, value) -> {
+                    if (key.startsWith("data.") || key.equals("seed") || (key.startsWith("scores.") && isHeldOut)) {
+                        manifest.putIfAbsent(key, value);
+                    }
+                });
+        manifest.putIfAbsent("scores.heldOut", "none: all articles trained the base model");
+        manifest.put("base", baseName);
+        manifest.put("calibration", "that of the base model");
+        List<String> warnings = new ArrayList<>(dataWarnings(corpus));
+        if (split.folds() < 2) {
+            warnings.add("all articles form one group, so the scores are those of the model before fine-tuning.");
+        }
+        if (corpus.counted().size() > FineTuner.MOST_PARAGRAPHS) {
+            warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
+        }
+        return new TrainedModel(split, evaluation, predictions, tuned.withManifest(manifest), warnings);
+    }
+
     /** Returns a copy with other warnings before its own. */
     TrainedModel warned(List<String> first) {
         List<String> all = Stream.concat(first.stream(), warnings.stream()).toList();
         return new TrainedModel(split, evaluation, predictions, model, all);
     }
 
-    /** Returns a copy that warns first if its held-out predictions are no better than guesses. */
+    /** Returns a copy that warns first if its held-out predictions are no better than guesses, or mostly miss a label. */
     TrainedModel checked() {
-        return evaluation.onTrainingData()
-                ? this
-                : warned(GuessingCheck.warning(evaluation.scores()).stream().toList());
+        if (evaluation.onTrainingData()) {
+            return this;
+        }
+        Scores scores = evaluation.scores();
+        return warned(Stream.concat(GuessingCheck.warning(scores).stream(), missedLabels(scores).stream())
+                .toList());
+    }
+
+    private static Optional<String> missedLabels(Scores scores) {
+        List<String> missed = new ArrayList<>();
+        scores.perLabel().forEach((label, of) -> {
+            if (of.support() > 0 && of.recall() < 0.5) {
+                long found = Math.round(of.recall() * of.support());
+                missed.add(InputException.quote(label) + " (finds " + found + " of " + of.support() + ")");
+            }
+        });
+        if (missed.isEmpty()) {
+            return Optional.empty();
+        }
+        int named = Math.min(NAMED_LABELS, missed.size());
+        return Optional.of(
+                "the model misses most held-out rows labelled " + String.join(", ", missed.subList(0, named))
+                        + (named < missed.size() ? " and " + (missed.size() - named) + " more" : "")
+                        + ". For a higher recall, label more such rows, or review rows in the order of that label's probability.");
     }
 
     /** Returns the warnings that depend only on the data. */

@@ -36,7 +36,8 @@ class DefaultSettingsTest {
 
     @Test
     void largeDataGetsTheFastDefaultWithoutAComparison() {
-        assertThat(DefaultSettings.candidates(texts(5_001), Optional.empty()))
+        assertThat(DefaultSettings.candidates(texts(5_001), Optional.empty())).hasSize(3);
+        assertThat(DefaultSettings.candidates(texts(20_001), Optional.empty()))
                 .containsExactly(new Choice.Candidate(TrainerSpec.USUAL, Recipes.named("texts"), "texts"));
     }
 

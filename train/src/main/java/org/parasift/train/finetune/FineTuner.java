@@ -1,36 +1,24 @@
 package org.parasift.train.finetune;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.parasift.classify.Basis;
-import org.parasift.classify.Decision;
-import org.parasift.classify.FineTuningInputs;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.SiteTemplates;
-import org.parasift.classify.Verdict;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.Page;
+import org.parasift.classify.NetworkRows;
+import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.finetune.BaseInputs.Extracted;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.internal.tuning.TopicSetting;
 
@@ -39,7 +27,9 @@ import org.parasift.train.internal.tuning.TopicSetting;
  * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and a second one
  * teaches the remaining labels to the pass for unrelated paragraphs. The topic filter follows the labels: an article whose
  * paragraphs are all labelled spam is off-topic. The drop threshold is selected to keep as much of the labelled story as the
- * base model does.
+ * base model does. A fine-tuned network classifies web pages with the built-in markup model, and corrects it.
+ *
+ * <p>Single texts are arranged as articles for these steps. They also train a regression that scores texts without an article.
  *
  * <pre>{@code
  * Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fit(corpus);
@@ -65,24 +55,12 @@ public final class FineTuner {
     private static final String THRESHOLD = "fineTuning.dropThreshold";
     private static final String HASH = "data.sha256.";
     private static final String VERSION = "version.parasift";
-    private static final int NAMED = 200;
 
     private final Model base;
-    private final ParagraphClassifier classifier;
-    private final ParagraphClassifier anyTopic;
+    private final BaseInputs inputs;
     private final Sketches known;
     private final WordPenalty penalty;
     private final long seed;
-    private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
-
-    private record Source(Article article, String site, Example.Metadata metadata) {}
-
-    /**
-     * The base model's inputs by paragraph, omitting unsupported languages, whether its topic filter drops the
-     * article, and the paragraphs that it then drops.
-     */
-    private record Extracted(
-            Map<Integer, TrainingRow.Input> inputs, boolean rejected, Set<Integer> dropped, boolean isEnglish) {}
 
     /**
      * Prepares to fine-tune a model, which may itself be fine-tuned. The seed is for sampling large data sets.
@@ -95,9 +73,7 @@ public final class FineTuner {
                     "fine-tuning requires a network or a tree model whose second label is spam");
         }
         this.base = base;
-        Model withoutTemplates = base.withTemplates(SiteTemplates.NONE); // they would hide the scores to correct
-        this.classifier = ParagraphClassifier.of(withoutTemplates);
-        this.anyTopic = ParagraphClassifier.of(withoutTemplates.anySubject());
+        this.inputs = new BaseInputs(base);
         this.known = Sketches.parse(base.manifest().getOrDefault(Evaluation.SKETCHES, ""));
         this.penalty = new WordPenalty(base.recipe().compile(base.knowledge()));
         this.seed = seed;
@@ -117,7 +93,7 @@ public final class FineTuner {
      * empty.
      */
     public Model fit(Corpus corpus) {
-        Model model = fit(corpus.counted());
+        Model model = corpus.plain() ? fitTexts(corpus.counted(), true) : fit(corpus.counted());
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         corpus.hashes().forEach((file, hash) -> manifest.put(HASH + file, hash));
         // The prefixes keep the base model's files and articles apart from new ones with the same names.
@@ -130,11 +106,11 @@ public final class FineTuner {
         });
         String inherited =
                 known.toString().lines().map(line -> "base/" + line + "\n").collect(Collectors.joining());
-        manifest.put(Evaluation.SKETCHES, inherited + Sketches.of(corpus.articles()));
+        manifest.put(Evaluation.SKETCHES, inherited + Sketches.of(corpus.plain() ? List.of() : corpus.articles()));
         manifest.put("recipe", base.recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
         return model.withManifest(manifest)
-                .withNames(names(model, sample(corpus.counted())))
+                .withNames(inputs.names(model, sample(corpus.counted())))
                 .withGolden(Fitter.GOLDEN);
     }
 
@@ -151,15 +127,44 @@ public final class FineTuner {
         return fit(rows, OptionalDouble.of(dropThreshold));
     }
 
+    /** Fits a model for scoring single texts, such as one fold of a cross-validation. The rows may be empty. */
+    public Model fitTexts(List<Example> rows) {
+        return fitTexts(rows, false);
+    }
+
+    private Model fitTexts(List<Example> rows, boolean cleansArticles) {
+        List<Example> texts = sample(rows).stream().flatMap(List::stream).toList();
+        TopicFit topic = TopicFit.ofTexts(base, texts);
+        List<List<Example>> articles = TableArticles.of(texts, seed);
+        List<TrainingRow> paragraphs = trainingRows(
+                articles,
+                articles.parallelStream()
+                        .map(own -> inputs.extractUncached(own.get(0)))
+                        .toList(),
+                new Recurrence(texts));
+        Model model = start(topic, texts.size()).withLabelThresholds(List.of());
+        if (texts.isEmpty()) {
+            return model;
+        }
+        // The layout of these articles is arbitrary, so they teach only words, and cannot select a threshold.
+        CorrectionFit fit = new CorrectionFit(0, base.calibration(), penalty);
+        Model tuned = corrected(
+                model, paragraphs, fit, 0, OptionalDouble.of(base.policy().drop()));
+        if (cleansArticles) {
+            tuned = forPages(
+                    withUnrelatedPass(tuned, articles, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR_OF_TABLE),
+                    articles);
+        }
+        return hasNetwork(base) ? new SingleTextFit(model, texts).addTo(tuned) : tuned;
+    }
+
     private Model fit(List<Example> rows, OptionalDouble dropThreshold) {
         List<List<Example>> articles = sample(rows);
-        List<Extracted> extracted = articles.parallelStream().map(this::extract).toList();
-        Recurrence recurrence = new Recurrence(articles.stream()
-                .flatMap(List::stream)
-                .filter(TrainingRow::isSpam)
-                .toList());
+        List<Extracted> extracted =
+                articles.parallelStream().map(inputs::extract).toList();
+        Recurrence recurrence =
+                new Recurrence(articles.stream().flatMap(List::stream).toList());
         List<TopicFit.Labelled> topics = new ArrayList<>();
-        List<TrainingRow> paragraphs = new ArrayList<>();
         List<List<Example>> teaching = new ArrayList<>();
         for (int a = 0; a < articles.size(); a++) {
             List<Example> own = articles.get(a);
@@ -171,32 +176,67 @@ public final class FineTuner {
             topic.ifPresent(topics::add);
             // The prose of an off-topic article must not teach that prose is boilerplate.
             if (topic.filter(TopicFit.Labelled::onTopic).isPresent() || !base.judgesSubject() || isMinority(own)) {
-                for (Example row : own) {
-                    TrainingRow.Input input = article.inputs().get(row.paragraph());
-                    if (input != null) {
-                        boolean recurs = TrainingRow.isSpam(row) && recurrence.recurs(row);
-                        paragraphs.add(new TrainingRow(row, input, teaching.size(), recurs));
-                    }
-                }
                 teaching.add(own);
             }
         }
-        TopicFit topic = TopicFit.of(base, topics);
-        SortedMap<String, String> manifest = new TreeMap<>(topic.model().manifest());
-        // Only these entries and the model's options carry over.
-        manifest.keySet().retainAll(List.of("subject", THRESHOLD));
-        manifest.put(TOPIC, topic.description());
-        manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
-        Model model = topic.model().withManifest(manifest);
+        List<TrainingRow> paragraphs =
+                trainingRows(teaching, teaching.stream().map(inputs::extract).toList(), recurrence);
+        Model model = start(TopicFit.of(base, topics), paragraphs.size());
         if (paragraphs.isEmpty()) {
-            return model;
+            return forPages(model, teaching);
         }
         List<Article> taught =
                 teaching.stream().map(own -> own.get(0).article()).toList();
         int newArticles = taught.size() - known.copies(taught).size();
         CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
         Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
-        return withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs));
+        return forPages(
+                withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR), teaching);
+    }
+
+    private static List<TrainingRow> trainingRows(
+            List<List<Example>> articles, List<Extracted> extracted, Recurrence recurrence) {
+        List<TrainingRow> rows = new ArrayList<>();
+        for (int a = 0; a < articles.size(); a++) {
+            for (Example row : articles.get(a)) {
+                TrainingRow.Input input = extracted.get(a).inputs().get(row.paragraph());
+                if (input != null) {
+                    rows.add(new TrainingRow(row, input, a, TrainingRow.isSpam(row) && recurrence.recurs(row)));
+                }
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the base model with its new topic filter and the first entries of its new manifest. */
+    private static Model start(TopicFit topic, int paragraphs) {
+        SortedMap<String, String> manifest = new TreeMap<>(topic.model().manifest());
+        // Only these entries and the model's options carry over.
+        manifest.keySet().retainAll(List.of("subject", THRESHOLD));
+        manifest.put(TOPIC, topic.description());
+        manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs));
+        return topic.model().withManifest(manifest);
+    }
+
+    /** Makes a network use the markup of web pages, and apply the labels to their blocks. */
+    private Model forPages(Model model, List<List<Example>> articles) {
+        if (!hasNetwork(model)) {
+            return model;
+        }
+        List<String> spam = new ArrayList<>();
+        List<String> story = new ArrayList<>();
+        articles.stream()
+                .flatMap(List::stream)
+                .forEach(row -> (TrainingRow.isSpam(row) ? spam : story).add(row.text()));
+        OptionalDouble forText = hasSelectedThresholds()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(model.policy().drop());
+        return NetworkRows.withPageTuning(
+                model.usesMarkup() ? model : model.withBuiltInMarkup(), PageTuning.of(spam, story, forText));
+    }
+
+    private static boolean hasNetwork(Model model) {
+        return NetworkRows.networkOf(model).isPresent();
     }
 
     /** Returns what the labels of an article say about its topic, if anything. */
@@ -234,11 +274,12 @@ public final class FineTuner {
     }
 
     /** Teaches a model's pass for unrelated paragraphs, if any, and counts the labels that neither fit has used. */
-    private static Model withUnrelatedPass(Model model, List<List<Example>> articles, List<Example> leftOut) {
+    private static Model withUnrelatedPass(
+            Model model, List<List<Example>> articles, List<Example> leftOut, double storyFloor) {
         Model tuned = model;
         long unused = leftOut.size();
         if (model.removesUnrelated()) {
-            UnrelatedFit fit = new UnrelatedFit(model, articles);
+            UnrelatedFit fit = new UnrelatedFit(model, articles, storyFloor);
             tuned = fit.fit();
             unused = leftOut.stream().filter(fit::leavesOut).count();
         }
@@ -266,7 +307,7 @@ public final class FineTuner {
     public boolean supportsLanguage(List<Example> rows) {
         List<List<Example>> articles = sample(rows);
         long supported = articles.parallelStream()
-                .filter(article -> !extract(article).inputs().isEmpty())
+                .filter(article -> !inputs.extract(article).inputs().isEmpty())
                 .count();
         return 2 * supported >= articles.size();
     }
@@ -284,66 +325,5 @@ public final class FineTuner {
             room -= own.size();
         }
         return sample;
-    }
-
-    private Extracted extract(List<Example> article) {
-        Example first = article.get(0);
-        Source source = new Source(first.article(), first.site(), first.metadata());
-        return cache.computeIfAbsent(source, absent -> extract(first));
-    }
-
-    private Extracted extract(Example first) {
-        Map<Integer, TrainingRow.Input> inputs = new HashMap<>();
-        FineTuningInputs.extract(first.configure(anyTopic), first.article(), (paragraph, score, features, sparse) -> {
-            long[] keys =
-                    IntStream.range(0, features.size()).mapToLong(features::key).toArray();
-            float[] values = new float[sparse];
-            for (int i = 0; i < sparse; i++) {
-                values[i] = features.value(i);
-            }
-            inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
-        });
-        List<Verdict> verdicts =
-                base.judgesSubject() ? first.configure(classifier).classify(first.article()) : List.of();
-        List<Verdict> dropped = verdicts.stream()
-                .filter(verdict -> verdict.decision() == Decision.DROP)
-                .toList();
-        return new Extracted(
-                inputs,
-                dropped.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT),
-                dropped.stream().map(verdict -> verdict.paragraph().index()).collect(Collectors.toSet()),
-                !base.judgesSubject() || classifier.language(first.article()).equals("en"));
-    }
-
-    /** Finds readable names for the highest-weighted features. */
-    private Map<Long, String> names(Model model, List<List<Example>> articles) {
-        Set<Long> wanted = IntStream.range(0, model.size())
-                .boxed()
-                .sorted(Comparator.comparingDouble(row -> -Math.abs(model.weight(row, 1))))
-                .limit(NAMED)
-                .map(model::key)
-                .collect(Collectors.toCollection(HashSet::new));
-        Map<Long, String> names = new TreeMap<>(base.names());
-        names.keySet().retainAll(wanted);
-        wanted.removeAll(names.keySet());
-        FeatureExtractor extractor = base.recipe().compile(base.knowledge());
-        Page page = new Page();
-        for (List<Example> article : articles) {
-            page.open(article.get(0).article(), extractor.tokenizer());
-            Map<Integer, TrainingRow.Input> inputs = extract(article).inputs();
-            for (Example row : article) {
-                TrainingRow.Input input = inputs.get(row.paragraph());
-                if (input != null && Arrays.stream(input.keys()).anyMatch(wanted::contains)) {
-                    FeatureNames found = new FeatureNames();
-                    extractor.extract(page, row.paragraph(), found);
-                    found.byKey().forEach((key, name) -> {
-                        if (wanted.remove(key)) {
-                            names.put(key, name);
-                        }
-                    });
-                }
-            }
-        }
-        return names;
     }
 }

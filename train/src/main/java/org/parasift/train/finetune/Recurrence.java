@@ -15,9 +15,9 @@ final class Recurrence {
     private final TemplateKeys keys = new TemplateKeys();
     private final Set<Long> shared = new HashSet<>();
 
-    Recurrence(List<Example> spam) {
+    Recurrence(List<Example> rows) {
         Map<Long, String> firstArticle = new HashMap<>();
-        for (Example row : spam) {
+        for (Example row : rows.stream().filter(TrainingRow::isSpam).toList()) {
             for (long key : keysOf(row)) {
                 String first = firstArticle.putIfAbsent(key, row.article().id());
                 if (first != null && !first.equals(row.article().id())) {

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.TopicModel;
 import org.parasift.features.ArticleWords;
 import org.parasift.features.FeatureVector;
@@ -15,6 +18,7 @@ import org.parasift.features.Idf;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.tuning.TopicSetting;
 import org.parasift.train.tribuo.internal.LogisticRegression;
 
@@ -79,6 +83,23 @@ record TopicFit(Model model, String description) {
         }
         String drops = lost + " of " + relevant + " on-topic articles";
         return accepted
+                ? new TopicFit(base, "filter kept; it drops " + drops)
+                : new TopicFit(base.anySubject(), "filter disabled; it would drop " + drops);
+    }
+
+    /** Keeps or disables the filter for a table of single texts. Spam rows are no articles, so they teach no new filter. */
+    static TopicFit ofTexts(Model base, List<Example> texts) {
+        if (!base.judgesSubject()) {
+            return new TopicFit(base, "no filter");
+        }
+        ParagraphClassifier classifier = ParagraphClassifier.of(base);
+        List<Article> stories = TableArticles.stories(texts);
+        long lost = stories.parallelStream()
+                .filter(story -> classifier.classify(story).stream()
+                        .anyMatch(verdict -> verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT))
+                .count();
+        String drops = lost + " of " + stories.size() + " groups of your on-topic texts";
+        return lost <= TOLERATED_IF_USEFUL * stories.size()
                 ? new TopicFit(base, "filter kept; it drops " + drops)
                 : new TopicFit(base.anySubject(), "filter disabled; it would drop " + drops);
     }

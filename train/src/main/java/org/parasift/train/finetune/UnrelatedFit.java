@@ -22,7 +22,6 @@ import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.fit.KeyNumbers;
 import org.parasift.train.tribuo.internal.LogisticRegression;
 
 /**
@@ -41,13 +40,13 @@ final class UnrelatedFit {
     /** Scales the pretrained vectors, through which a label also affects paragraphs with other words. */
     private static final double VECTOR_SCALE = 0.6;
 
-    /** A subword's value is this power of the length of its vector, so function words count little. */
-    private static final double LENGTH_EXPONENT = 0.75;
-
     /** Story paragraphs count as having at least these log-odds, so that they resist any large increase. */
-    private static final double STORY_FLOOR = -5;
+    static final double STORY_FLOOR = -5;
 
-    /** Limits the story paragraphs below {@link #STORY_FLOOR}, which all say much the same. */
+    /** The same for {@link TableArticles}, which are less like the stories that the model will clean. */
+    static final double STORY_FLOOR_OF_TABLE = -3;
+
+    /** Limits the story paragraphs below the floor, which all say much the same. */
     private static final int MOST_CLEAR_STORY = 2000;
 
     /** Spam with lower log-odds cannot be told from the story around it. */
@@ -59,6 +58,7 @@ final class UnrelatedFit {
 
     private final Model model;
     private final double threshold;
+    private final double storyFloor;
     private final List<Row> rows = new ArrayList<>();
 
     /** Compared by identity, because the hash code of a row covers its whole article. */
@@ -68,7 +68,8 @@ final class UnrelatedFit {
     private record Row(TunableParagraph paragraph, List<Example> labels, boolean isSpam) {}
 
     /** Scores the labelled rows of each article with a model that has the pass. */
-    UnrelatedFit(Model model, List<List<Example>> articles) {
+    UnrelatedFit(Model model, List<List<Example>> articles, double storyFloor) {
+        this.storyFloor = storyFloor;
         this.model = model;
         this.threshold =
                 StrictMath.log(model.policy().drop() / (1 - model.policy().drop()));
@@ -136,10 +137,10 @@ final class UnrelatedFit {
         int clearStory = 0;
         for (Row row : rows) {
             double logOdds = offset(row);
-            if (row.isSpam || logOdds > STORY_FLOOR) {
+            if (row.isSpam || logOdds > storyFloor) {
                 problem.add(row.isSpam, logOdds - threshold, row.paragraph.features());
             } else if (clearStory++ < MOST_CLEAR_STORY) {
-                problem.add(false, STORY_FLOOR - threshold, row.paragraph.features());
+                problem.add(false, storyFloor - threshold, row.paragraph.features());
             }
         }
         ParagraphWords words = new ParagraphWords(vectors);
@@ -147,7 +148,7 @@ final class UnrelatedFit {
         for (String paragraph : StorySample.PARAGRAPHS) {
             page.open(paragraph, Tokenizer.standard());
             words.read(page, 0, 0);
-            problem.add(false, STORY_FLOOR - threshold, TuningFeatures.of(words));
+            problem.add(false, storyFloor - threshold, TuningFeatures.of(words));
         }
         return NetworkRows.fineTuned(model, problem.solve());
     }
@@ -155,46 +156,22 @@ final class UnrelatedFit {
     /** Maps the features to the columns of a regression, and its weights back. */
     private static final class Problem {
         private final LogisticRegression regression = new LogisticRegression();
-        private final KeyNumbers numbers = new KeyNumbers();
-
-        /** The value of each subword, before the division by a paragraph's norm. */
-        private final SortedMap<Integer, Double> values = new TreeMap<>();
-
-        private final int dimensions;
+        private final SubwordColumns columns;
 
         Problem(int dimensions) {
-            this.dimensions = dimensions;
+            columns = new SubwordColumns(FIRST_DIMENSION, dimensions, VECTOR_SCALE, 1);
             regression.pinOffset(OFFSET, LogisticRegression.FIRMLY);
         }
 
         void add(boolean isSpam, double offset, TuningFeatures features) {
             SortedMap<Integer, Double> row = new TreeMap<>(Map.of(OFFSET, offset));
-            for (int d = 0; d < dimensions; d++) {
-                row.put(FIRST_DIMENSION + d, VECTOR_SCALE * features.vectorSum()[d] / features.norm());
-            }
-            for (int i = 0; i < features.subwords().length; i++) {
-                double value = StrictMath.pow(features.lengths()[i], LENGTH_EXPONENT);
-                values.put(features.subwords()[i], value);
-                row.put(column(features.subwords()[i]), value / features.norm());
-            }
+            columns.put(features, row);
             regression.add(isSpam, row);
         }
 
-        private int column(int subword) {
-            return FIRST_DIMENSION + dimensions + numbers.number(subword);
-        }
-
         UnrelatedTuning solve() {
-            double[] weights = regression
-                    .fit(FIRST_DIMENSION + dimensions + numbers.size(), COST, 1, TOLERANCE)
-                    .weights();
-            float[] direction = new float[dimensions];
-            for (int d = 0; d < dimensions; d++) {
-                direction[d] = (float) (VECTOR_SCALE * weights[FIRST_DIMENSION + d]);
-            }
-            SortedMap<Integer, Float> bySubword = new TreeMap<>();
-            values.forEach((subword, value) -> bySubword.put(subword, (float) (value * weights[column(subword)])));
-            return new UnrelatedTuning(bySubword, direction);
+            return columns.tuning(
+                    regression.fit(columns.end(), COST, 1, TOLERANCE).weights());
         }
     }
 }

@@ -68,14 +68,18 @@ record ArticleSection(ReportData report) {
     private View paragraph(Prediction row) {
         Example example = row.example();
         DecisionPolicy policy = report.model().policy();
+        List<String> dropLabels = report.model().dropLabels();
         boolean decides = decides();
         double probability = decides
-                ? row.probabilities().get(report.labels().indexOf(policy.dropLabel()))
+                ? dropLabels.stream()
+                        .mapToDouble(
+                                label -> row.probabilities().get(report.labels().indexOf(label)))
+                        .sum()
                 : report.findings().confidence(row);
-        Decision decision = row.decision(report.labels(), policy);
+        Decision decision = dropLabels.size() > 1 ? policy.decide(probability) : row.decision(report.labels(), policy);
         String style = decides ? decision.name().toLowerCase(Locale.ROOT) : "none";
         String shown = NumberFormats.probability(probability);
-        String about = (decides ? decision + ", P(" + policy.dropLabel() + ") " : row.label() + " ")
+        String about = (decides ? decision + ", P(" + String.join(" or ", dropLabels) + ") " : row.label() + " ")
                 + shown
                 + "; actual: " + actual(example) + ". ";
         return View.of("style", style)

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -68,8 +68,11 @@ public final class Findings {
         List<Prediction> decided = fold.stream()
                 .map(row -> row.decided(model.labels(), model.policy()))
                 .toList();
-        List<Example> wanted = Stream.concat(
-                        worst(decided).stream(), articles(decided).stream().flatMap(List::stream))
+        List<Example> wanted = Stream.of(
+                        worst(decided),
+                        worst(fold),
+                        articles(decided).stream().flatMap(List::stream).toList())
+                .flatMap(List::stream)
                 .map(Prediction::example)
                 .toList();
         for (List<Example> rows : Example.byArticle(wanted).values()) {
@@ -114,11 +117,11 @@ public final class Findings {
         return sampled;
     }
 
-    /** Returns a copy whose predicted labels follow the thresholds of a policy. */
-    Findings decided(List<String> labels, DecisionPolicy policy) {
+    /** Returns a copy whose predicted labels follow a rule, such as the thresholds of a policy. */
+    Findings relabelled(List<String> labels, UnaryOperator<Prediction> rule) {
         Findings decided = new Findings();
         decided.storyKeptBySize.addAll(storyKeptBySize);
-        predictions.forEach((row, prediction) -> decided.predictions.put(row, prediction.decided(labels, policy)));
+        predictions.forEach((row, prediction) -> decided.predictions.put(row, rule.apply(prediction)));
         decided.reasons.putAll(reasons);
         decided.influences.putAll(influences);
         decided.sampled = sampled;

@@ -84,7 +84,9 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
             if (train.stream().allMatch(CrossValidator::canTrain)) {
                 all = CrossValidator.DEFAULT.predictions(
                         folds,
-                        fold -> CrossValidator.Fold.decided(learner.fit(train.get(fold)), labels, split.test(fold)));
+                        fold -> corpus.plain()
+                                ? CrossValidator.Fold.of(learner.fit(train.get(fold)), labels, split.test(fold))
+                                : CrossValidator.Fold.decided(learner.fit(train.get(fold)), labels, split.test(fold)));
                 Scores scores = Scores.of(labels, all, 1);
                 points.add(point(scores, spam, train));
                 if (spam) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.train.ModelSelection;
@@ -13,6 +14,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.internal.Html;
 import org.parasift.train.report.internal.NumberFormats;
@@ -48,13 +50,13 @@ public record Report(
     public Report {
         List<String> labels = evaluation.scores().labels();
         DecisionPolicy policy = model.policy();
-        List<Prediction> decided =
-                predictions.stream().map(row -> row.decided(labels, policy)).toList();
+        UnaryOperator<Prediction> scored = scoresLabels(model, split) ? row -> row : row -> row.decided(labels, policy);
+        List<Prediction> decided = predictions.stream().map(scored).toList();
         if (!decided.equals(predictions)) {
             evaluation = evaluation.with(decided);
         }
         predictions = decided;
-        findings = findings.decided(labels, policy);
+        findings = findings.relabelled(labels, scored);
         warnings = List.copyOf(warnings);
     }
 
@@ -70,6 +72,13 @@ public record Report(
             List<String> warnings,
             String command) {
         this(corpus, split, evaluation, predictions, model, findings, learning, warnings, command, Optional.empty());
+    }
+
+    /** Returns whether a report scores the predicted labels, as its training run did, instead of what cleaning removes. */
+    static boolean scoresLabels(Model model, Optional<Split> split) {
+        return split.isPresent()
+                && (model.manifest().containsKey(LabelOptions.THRESHOLDS)
+                        || split.get().name().equals("text"));
     }
 
     /** Returns a copy that also compares the candidate models. */

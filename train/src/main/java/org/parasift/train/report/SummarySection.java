@@ -35,7 +35,10 @@ record SummarySection(ReportData report) {
         return view.and("tiles", tiles(scores))
                 .and("chart", chart().html())
                 .and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
-                .and("customThresholds", !report.model().policy().equals(DecisionPolicy.STANDARD))
+                .and(
+                        "customThresholds",
+                        !Report.scoresLabels(report.model(), report.split())
+                                && !report.model().policy().equals(DecisionPolicy.STANDARD))
                 .and("trainedOn", trainedOn.orElse(""));
     }
 

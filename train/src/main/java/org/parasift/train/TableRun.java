@@ -1,0 +1,122 @@
+package org.parasift.train;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.Model;
+import org.parasift.classify.NetworkRows;
+import org.parasift.train.ModelSelection.Candidate;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.CrossValidator;
+import org.parasift.train.eval.CrossValidator.Fold;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.TrainedOn;
+import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.LabelOptions;
+
+/**
+ * Implements {@link FineTuneRun} for single texts. The fine-tuned model, the base model and one from scratch are compared
+ * by the labels that {@code predict} would give.
+ */
+record TableRun(Corpus corpus, TrainRun.Settings settings, FineTuneRun.Base base, LabelOptions options) {
+
+    private static final String SPAM = "spam";
+
+    /** The steps that progress counts. The caller has done the first, which is reading the data. */
+    private static final int STEPS = 5;
+
+    FineTuneRun.Result run(TrainRun.Progress progress) throws IOException {
+        Split split = settings.split(corpus);
+        progress.step("fine-tuning", 1, STEPS);
+        FineTuner tuner = new FineTuner(base.model(), settings.seed());
+        Model tuned = tuner.fit(corpus);
+
+        progress.step("cross-validating the fine-tuned model", 2, STEPS);
+        ThresholdChoice thresholds = crossValidate(tuner, split, NetworkRows.hasSingleTexts(tuned), progress);
+        List<Prediction> ofTuned = thresholds.predictions();
+
+        progress.step("training from scratch", 3, STEPS);
+        List<Prediction> ofScratch = fromScratch(split);
+        List<Example> rows = ofTuned.stream().map(Prediction::example).toList();
+        List<Prediction> ofBase = Fold.of(base.model(), corpus.labels(), rows).predictions();
+
+        progress.step("writing", 4, STEPS);
+        ModelSelection selection = new ModelSelection(
+                List.of(
+                        candidate(ModelSelection.FINE_TUNED, true, ofTuned),
+                        candidate(ModelSelection.FROM_SCRATCH, false, ofScratch),
+                        candidate(base.name(), false, ofBase)),
+                "it learns your labels, and can also clean articles");
+        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned);
+        TrainedModel trained = TrainedModel.fineTuned(
+                        thresholds.applyTo(tuned), base.name(), corpus, settings, split, evaluation, ofTuned)
+                .warned(warnings(ofTuned, ofScratch, ofBase));
+        TrainRun.Result result = TrainRun.write(corpus, trained, settings, json -> {
+            json.put("scoresOf", ModelSelection.FINE_TUNED);
+            selection.writeTo(json.putObject("selection"));
+        });
+        progress.step("done", STEPS, STEPS);
+        return new FineTuneRun.Result(result, selection);
+    }
+
+    private ThresholdChoice crossValidate(
+            FineTuner tuner, Split split, boolean allowsThresholds, TrainRun.Progress progress) {
+        List<List<Prediction>> folds = new ArrayList<>();
+        CrossValidator.DEFAULT.run(
+                split.folds(),
+                fold -> Fold.of(tuner.fitTexts(split.train(fold)), corpus.labels(), split.test(fold)),
+                first -> {},
+                fold -> {
+                    progress.fold(fold.model(), fold.predictions());
+                    folds.add(fold.predictions());
+                });
+        return ThresholdChoice.of(folds, corpus.labels(), allowsThresholds ? options : LabelOptions.MOST_PROBABLE);
+    }
+
+    /** Returns the held-out predictions of the model that {@code --from-scratch} would train. */
+    private List<Prediction> fromScratch(Split split) {
+        List<Choice.Candidate> candidates = DefaultSettings.candidates(corpus, Optional.empty());
+        Choice.Candidate best = candidates.size() == 1
+                ? candidates.get(0)
+                : Choice.preferringFirst(corpus, settings, candidates, (what, done, of) -> {})
+                        .best();
+        return TrainRun.crossValidate(corpus, settings.with(best), split, options);
+    }
+
+    private static Candidate candidate(String name, boolean isChosen, List<Prediction> predictions) {
+        return new Candidate(name, isChosen, Optional.of(counts(predictions)), Optional.empty());
+    }
+
+    /** Counts a row as dropped if its predicted label is spam. */
+    private static Decisions counts(List<Prediction> rows) {
+        long spam =
+                rows.stream().filter(row -> row.example().label().equals(SPAM)).count();
+        List<Prediction> predicted =
+                rows.stream().filter(row -> row.label().equals(SPAM)).toList();
+        long correct = predicted.stream().filter(row -> !row.isWrong()).count();
+        return new Decisions(predicted.size(), correct, 0, 0, spam, rows.size() - spam);
+    }
+
+    private List<String> warnings(List<Prediction> ofTuned, List<Prediction> ofScratch, List<Prediction> ofBase) {
+        List<String> warnings = new ArrayList<>();
+        FineTuneRun.reversedLabels(base, counts(ofBase)).ifPresent(warnings::add);
+        if (!TrainedOn.files(base.model(), corpus).isEmpty()) {
+            warnings.add("this data trained the " + base.name()
+                    + " model, so its score and the fine-tuned score are optimistically biased.");
+        }
+        if (counts(ofScratch).f1() > counts(ofTuned).f1()
+                && PairedComparison.of(corpus.labels(), ofTuned, ofScratch, SamplingUnits.of(corpus), settings.seed())
+                        .isClear()) {
+            warnings.add("the model from scratch labels these texts clearly better. If you do not need to clean"
+                    + " articles, train with --from-scratch.");
+        }
+        return warnings;
+    }
+}

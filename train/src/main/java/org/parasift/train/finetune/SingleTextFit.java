@@ -1,0 +1,146 @@
+package org.parasift.train.finetune;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.parasift.classify.Model;
+import org.parasift.classify.NetworkRows;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.unrelated.SingleTextModel;
+import org.parasift.classify.internal.unrelated.SingleTextModel.Input;
+import org.parasift.classify.internal.unrelated.SingleTextRow;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.KeyNumbers;
+import org.parasift.train.tribuo.internal.LogisticRegression;
+
+/**
+ * Fits the regression for texts without an article. It starts from the model's own score, of which it keeps less as the
+ * rows increase: a table often follows other conventions than the model, for example for headlines.
+ */
+final class SingleTextFit {
+
+    private static final double COST = 10;
+
+    /** The examples that pin the offset dominate the first gradient, to which LibLinear's tolerance is relative. */
+    private static final double TOLERANCE = 1e-6;
+
+    // The weight from which the model's score starts falls from 1 by this much per row, down to the minimum.
+    private static final double TRUST_LOST_PER_ROW = 0.03;
+    private static final double MIN_TRUST = 0.3;
+
+    // The scales of the features, relative to words. A larger scale regularizes less.
+    private static final double SCORE_SCALE = 0.1;
+    private static final double SHAPE_SCALE = 0.5;
+    private static final double SUBWORD_SCALE = 2;
+
+    /** The lowest length limit, which is that of the built-in check of single paragraphs. */
+    private static final int PARAGRAPH_LENGTH = 600;
+
+    /** The fraction of the story rows that must be in other languages before such a text can be removed. */
+    private static final double OTHER_LANGUAGES = 0.2;
+
+    // The columns are the offset, the intercept, the inputs, the words, and then the subwords.
+    private static final int OFFSET = 0;
+    private static final int INTERCEPT = 1;
+    private static final int FIRST_INPUT = 2;
+    private static final List<Input> INPUTS = List.of(Input.values());
+    private static final int FIRST_WORD = FIRST_INPUT + INPUTS.size();
+
+    private final int dimensions;
+    private final int maxLength;
+    private final double trust;
+    private final List<Row> rows;
+
+    private record Row(SingleTextRow features, boolean isSpam) {}
+
+    /** Scores at least one text with a model that has a network, and that was not fitted to these texts. */
+    SingleTextFit(Model start, List<Example> texts) {
+        this.dimensions = NetworkRows.networkOf(start).orElseThrow().vectors().size();
+        this.maxLength = maxLength(texts);
+        // An earlier regression already reads the model's score, and is the offset of this one.
+        this.trust = NetworkRows.hasSingleTexts(start) ? 0 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * texts.size());
+        ParagraphClassifier classifier = ParagraphClassifier.of(NetworkRows.withSingleTexts(
+                start.withTemplates(SiteTemplates.NONE), SingleTextModel.untrained(dimensions, maxLength)));
+        this.rows = texts.parallelStream()
+                .map(text -> NetworkRows.singleTextRow(text.configure(classifier), text.article())
+                        .map(features -> new Row(features, TrainingRow.isSpam(text))))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Allows twice the 95th percentile, so that a few whole articles in the table do not extend the limit. */
+    private static int maxLength(List<Example> texts) {
+        int[] lengths =
+                texts.stream().mapToInt(text -> text.text().length()).sorted().toArray();
+        return Math.max(PARAGRAPH_LENGTH, 2 * lengths[(int) (0.95 * lengths.length)]);
+    }
+
+    /** Fits the regression, and adds it to a model with the same network. */
+    Model addTo(Model model) {
+        KeyNumbers words = new KeyNumbers();
+        rows.forEach(row -> Arrays.stream(row.features.keys()).forEach(words::number));
+        SubwordColumns subwords =
+                new SubwordColumns(FIRST_WORD + words.size(), dimensions, SUBWORD_SCALE, SUBWORD_SCALE);
+        LogisticRegression regression = new LogisticRegression();
+        regression.pinOffset(OFFSET, LogisticRegression.FIRMLY);
+        for (Row row : rows) {
+            SortedMap<Integer, Double> values = values(row.features, words);
+            subwords.put(row.features.subwords(), values);
+            regression.add(row.isSpam, values);
+        }
+        LogisticRegression.Fit fit = regression.fit(subwords.end(), COST, 1, TOLERANCE);
+
+        double[] weights = fit.weights();
+        List<Double> inputs = IntStream.range(0, INPUTS.size())
+                .mapToObj(i -> start(INPUTS.get(i)) + scale(INPUTS.get(i)) * weights[FIRST_INPUT + i])
+                .toList();
+        SortedMap<Long, Double> byKey = new TreeMap<>();
+        for (long key : words.sorted()) {
+            byKey.put(key, weights[FIRST_WORD + words.number(key)]);
+        }
+        return NetworkRows.withSingleTexts(
+                model,
+                new SingleTextModel(
+                        inputs,
+                        SingleTextModel.wordWeights(fit.bias() + weights[INTERCEPT], byKey),
+                        subwords.tuning(weights),
+                        maxLength,
+                        knowsOtherLanguages()));
+    }
+
+    private SortedMap<Integer, Double> values(SingleTextRow features, KeyNumbers words) {
+        SortedMap<Integer, Double> values = new TreeMap<>(Map.of(INTERCEPT, 1.0));
+        double offset = features.logOdds();
+        for (int i = 0; i < INPUTS.size(); i++) {
+            offset += start(INPUTS.get(i)) * features.inputs()[i];
+            values.put(FIRST_INPUT + i, scale(INPUTS.get(i)) * features.inputs()[i]);
+        }
+        values.put(OFFSET, offset);
+        for (int i = 0; i < features.keys().length; i++) {
+            values.put(FIRST_WORD + words.number(features.keys()[i]), features.values()[i]);
+        }
+        return values;
+    }
+
+    /** Returns the weight that an input has before the fit. */
+    private double start(Input input) {
+        return input == Input.MODEL_SCORE ? trust : 0;
+    }
+
+    private static double scale(Input input) {
+        return switch (input) {
+            case MODEL_SCORE, NETWORK_SCORE -> SCORE_SCALE;
+            case LENGTH, ENDS_SENTENCE -> SHAPE_SCALE;
+        };
+    }
+
+    private boolean knowsOtherLanguages() {
+        List<Row> story = rows.stream().filter(row -> !row.isSpam).toList();
+        return story.stream().filter(row -> row.features.isOtherLanguage()).count() > OTHER_LANGUAGES * story.size();
+    }
+}

@@ -1,0 +1,118 @@
+package org.parasift.train.finetune;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.NetworkRows;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Reason;
+import org.parasift.classify.Verdict;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Example;
+
+class SingleTextFitTest {
+
+    private static final String FORECAST =
+            "Expect fog along the coast until noon, then sunny spells and a light westerly wind.";
+    private static final List<String> STORY = List.of(
+            "India and China agreed on Monday to withdraw troops from their disputed border.",
+            "The foreign ministers said that military commanders would meet again in June.",
+            "Both governments have deployed thousands of soldiers since the clashes of 2020.",
+            "Diplomats warned that the agreement leaves the territorial claims unresolved.");
+
+    private static ParagraphClassifier taught;
+
+    @BeforeAll
+    static void fitAndStore() throws IOException {
+        Path table = Path.of(System.getProperty("parasift.root", ".."), "docs/examples/paragraphs.csv");
+        Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1)
+                .fit(CorpusReader.readCsv(table, CsvColumns.USUAL));
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        ModelFile.write(model, file);
+        taught = ParagraphClassifier.of(ModelFile.read(new ByteArrayInputStream(file.toByteArray())));
+    }
+
+    @Test
+    void taughtSpamGoesAloneAndInsideAnArticle() {
+        List<String> lines = new ArrayList<>(STORY);
+        lines.add(2, FORECAST);
+
+        assertThat(taught.classifyText(FORECAST).label()).isEqualTo("spam");
+        assertThat(ArticleCleaner.of(taught)
+                        .clean(String.join("\n", lines))
+                        .text()
+                        .lines())
+                .containsExactlyElementsOf(STORY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {FORECAST, "Talks resume\nShare this article", "## [Read more](https://example.com)", "***"})
+    void textGetsTheResultOfItsRowWithAnExactExplanation(String text) {
+        Explanation why = taught.explain(Article.of("row", List.of(text)), 0);
+
+        assertThat(taught.classifyText(text).probabilities())
+                .isEqualTo(why.verdict().probabilities());
+        assertThat(why.reasons().stream().mapToDouble(Reason::contribution).reduce(0, Double::sum))
+                .isEqualTo(why.score());
+    }
+
+    @Test
+    void articleWithoutLineBreaksIsNoSingleText() {
+        String flattened = (String.join(" ", STORY) + " ").repeat(3);
+
+        assertThat(NetworkRows.singleTextRow(taught, Article.of("long", List.of(flattened))))
+                .isEmpty();
+        assertThat(NetworkRows.singleTextRow(taught, Article.of("short", List.of(FORECAST))))
+                .isPresent();
+    }
+
+    @Test
+    void blankTextIsLeftToTheNetwork() {
+        assertThat(taught.classifyText(" ").label())
+                .isEqualTo(ParagraphClassifier.builtIn().classifyText(" ").label());
+    }
+
+    @Test
+    void untaughtLanguageIsLabelledButNotDropped() {
+        Verdict verdict =
+                taught.dropThreshold(0.5).classifyText("Скидки до 70% на зимнюю обувь только до конца недели.");
+
+        assertThat(verdict.label()).isEqualTo("spam");
+        assertThat(verdict.decision()).isEqualTo(Decision.REVIEW);
+    }
+
+    @Test
+    void secondTableAddsToTheFirstAndCanDisableTheTopicFilter() {
+        List<Example> football = Stream.of(
+                        "The striker scored twice in the second half to win the cup final for his club.",
+                        "The goalkeeper saved a penalty as the champions won the league match at home.",
+                        "The coach praised his midfielders after the team's third win of the football season.")
+                .map(text -> Example.ofText(text, text, "on-topic", ""))
+                .toList();
+        ParagraphClassifier again = ParagraphClassifier.of(new FineTuner(taught.model(), 1).fitTexts(football));
+
+        assertThat(taught.model().judgesSubject()).isTrue();
+        assertThat(again.model().judgesSubject()).isFalse();
+        assertThat(taught.classifyText(football.get(0).text()).label()).isEqualTo("spam");
+        assertThat(again.classifyText(football.get(0).text()).label()).isEqualTo("on-topic");
+        assertThat(again.classifyText("Sign up for our daily newsletter.").label())
+                .isEqualTo("spam");
+    }
+}
