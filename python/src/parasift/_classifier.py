@@ -62,6 +62,8 @@ class TextClassifier:
         calibration: "none", "platt", "isotonic" or "auto".
         seed: The random seed.
 
+        most_probable: Whether to predict the most probable label. Otherwise, unless a trainer or recipe is given,
+            fit selects thresholds for macro F1, so that rare labels are found.
     Attributes:
         classes_: The labels, in the order of the columns of predict_proba.
         summary_: The cross-validated scores that training printed; empty for a loaded model.
@@ -73,6 +75,7 @@ class TextClassifier:
     _estimator_type = "classifier"  # for scikit-learn before 1.6
     _fitted: _Fitted | None = None
 
+    most_probable: bool = False  # for pickles from before version 0.9
     def __init__(
         self,
         *,
@@ -82,6 +85,7 @@ class TextClassifier:
         compact: int | None = None,
         calibration: str | None = None,
         seed: int | None = 1,
+        most_probable: bool = False,
     ) -> None:
         self.trainer = trainer
         self.recipe = recipe
@@ -90,6 +94,7 @@ class TextClassifier:
         self.calibration = calibration
         self.seed = seed
 
+        self.most_probable = most_probable
     def fit(self, X: Iterable[str | None], y: Any) -> Self:
         """Trains a model. Blank and missing texts are skipped with a warning.
 

@@ -22,6 +22,8 @@ class Options(TypedDict, total=False):
         whole_lines: Whether to remove only complete lines. By default, boilerplate inside a line is removed too.
         markdown: Whether the cleaned text of HTML is Markdown. Spans still refer to the extracted text.
         keep_unrelated: Whether to skip the search for advertisements and paragraphs on another topic.
+        drop_label: The label or labels to remove, for a model without the label spam.
+        most_probable: Whether to ignore the thresholds that training selects for rare labels.
     """
 
     model: str | os.PathLike[str] | None
@@ -44,8 +46,19 @@ class Options(TypedDict, total=False):
     keep_unrelated: bool
 
 
+    drop_label: str | Iterable[str] | None
+    most_probable: bool
 _FILES = ("model", "markup_model", "vectors", "templates")
-_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only", "whole_lines", "markdown", "keep_unrelated")
+_SWITCHES = (
+    "any_topic",
+    "keep_other_languages",
+    "body_only",
+    "text_only",
+    "whole_lines",
+    "markdown",
+    "keep_unrelated",
+    "most_probable",
+)
 _TOPIC_OPTIONS = ("any_topic", "topic_threshold", "keep_articles_with")
 
 

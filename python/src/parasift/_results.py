@@ -70,7 +70,7 @@ class Paragraph:
 
     Attributes:
         text: The paragraph, without the whitespace around it.
-        label: The most probable label, unless a phrase decided.
+        label: The predicted label, unless a phrase decided.
         probability: The probability of that label; 1 if a phrase decided.
         decision: What cleaning does with it. Paragraphs marked for review are kept. A kept one may lose segments.
         start: The index of its first character in the input or, for HTML, in the extracted text.

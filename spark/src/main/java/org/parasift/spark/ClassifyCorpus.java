@@ -21,6 +21,7 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.LearningSummary;
 import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.TemplateCoverage;
@@ -183,6 +184,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             Model read = readModel(spark);
             MarkupChoice pages = markup.read(model, read);
             articles.readFor(read);
+            DropLabels.warning(read).ifPresent(warning -> console.complain(model.shown() + ": " + warning));
             if (skipOffTopic && read.judgesSubject() && read.topicModel().isEmpty()) {
                 throw new NoModelException(
                         model.shown() + ": --skip-off-topic requires a topic model (use the built-in model)");

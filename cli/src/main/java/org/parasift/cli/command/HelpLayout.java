@@ -25,7 +25,7 @@ public final class HelpLayout {
             new Group(
                     "Topic options",
                     "--any-topic --topic-threshold --keep-ids --keep-articles-with --skip-off-topic --rejects"),
-            new Group("Boilerplate options", "--learn-templates --templates --drop-threshold"),
+            new Group("Boilerplate options", "--learn-templates --templates --drop-threshold --drop-label"),
             new Group("Web page options", "--markdown --body-only --text-only --markup-model"),
             new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),
             new Group(

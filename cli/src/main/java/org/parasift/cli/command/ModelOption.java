@@ -21,11 +21,13 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.multilabel.MultiLabelModel;
+import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.TemplateFile;
 import org.parasift.train.adapt.Adaptation;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Suggestion;
@@ -62,6 +64,20 @@ public final class ModelOption {
             description = "Drop paragraphs whose spam probability is at least P; lower values remove more boilerplate,"
                     + " and more story text (default: the model's).")
     private @Nullable Double dropThreshold;
+
+    @Option(
+            names = "--drop-label",
+            paramLabel = "LABEL",
+            description =
+                    "Remove paragraphs with this label instead of spam. Repeatable; the probabilities then add up."
+                            + " A model that the command writes remembers it.")
+    private List<String> dropLabels = new ArrayList<>();
+
+    @Option(
+            names = "--most-probable",
+            description =
+                    "Predict the most probable label, without the thresholds that training selects for rare labels.")
+    private boolean mostProbable;
 
     @Option(
             names = "--templates",
@@ -103,6 +119,11 @@ public final class ModelOption {
         return dropThreshold != null;
     }
 
+    /** Returns the options for a model that is to be trained with these labels, or throws {@link IllegalArgumentException}. */
+    public LabelOptions labelOptions(List<String> labels, boolean allowsThresholds) {
+        return new LabelOptions(allowsThresholds && !mostProbable, DropLabels.resolve(dropLabels, labels));
+    }
+
     /** Returns the model's name for messages. */
     public String shown() {
         return isBuiltIn()
@@ -123,6 +144,8 @@ public final class ModelOption {
         refuseForMultiLabel(topicThreshold, "--topic-threshold");
         refuseForMultiLabel(dropThreshold, "--drop-threshold");
         refuseForMultiLabel(templateFile, "--templates");
+        refuseForMultiLabel(dropLabels.isEmpty() ? null : dropLabels, "--drop-label");
+        refuseForMultiLabel(mostProbable ? Boolean.TRUE : null, "--most-probable");
         return Optional.of(
                 piped == null
                         ? MultiLabelClassifier.load(model)
@@ -173,7 +196,16 @@ public final class ModelOption {
         read = keepOtherLanguages ? read.keepOtherLanguages() : read;
         read = keepUnrelated ? read.keepUnrelated() : read;
         read = anyTopic ? read.anySubject() : read;
-        return withTemplates(withDropThreshold(read), console);
+        read = mostProbable ? read.withLabelThresholds(List.of()) : read;
+        return withTemplates(withDropThreshold(withDropLabels(read)), console);
+    }
+
+    private Model withDropLabels(Model read) {
+        try {
+            return dropLabels.isEmpty() ? read : read.withDropLabels(DropLabels.resolve(dropLabels, read.labels()));
+        } catch (IllegalArgumentException e) {
+            throw new NoModelException(shown() + ": " + e.getMessage(), e);
+        }
     }
 
     private Model withDropThreshold(Model read) {
@@ -182,7 +214,8 @@ public final class ModelOption {
         }
         if (!read.labels().contains(read.policy().dropLabel())) {
             throw new NoModelException(shown() + ": --drop-threshold requires a model with the label "
-                    + read.policy().dropLabel() + " (its labels: " + String.join(", ", read.labels()) + ")");
+                    + read.policy().dropLabel() + " (its labels: " + String.join(", ", read.labels()) + "); "
+                    + DropLabels.ADVICE);
         }
         return read.withDropThreshold(dropThreshold);
     }
@@ -203,7 +236,7 @@ public final class ModelOption {
         if (!read.supportsTemplates()) {
             throw new NoModelException(shown() + ": site templates require a model with the label "
                     + read.policy().dropLabel() + " and one other (its labels: " + String.join(", ", read.labels())
-                    + ")");
+                    + ")" + (read.labels().size() == 2 ? "; " + DropLabels.ADVICE : ""));
         }
     }
 
@@ -282,6 +315,8 @@ public final class ModelOption {
         return checksum(model.manifest() + " " + model.policy() + " " + model.calibration()
                 + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
                 + (model.cleansOtherLanguages() ? " languages" : "") + (model.removesUnrelated() ? " unrelated" : "")
+                + (model.labelThresholds().isEmpty() ? "" : " labels " + model.labelThresholds())
+                + (model.dropLabels().size() < 2 ? "" : " drops " + model.dropLabels())
                 + (model.templates().isEmpty() ? "" : " templates " + checksum(model.templates())));
     }
 

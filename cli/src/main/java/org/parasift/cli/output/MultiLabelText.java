@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.cli.internal.TrainingMethodText;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;
@@ -37,7 +38,8 @@ public final class MultiLabelText {
             text.append(candidates(result));
         }
         text.append(scores(result.chosen().scores(), SUMMARY_LABELS));
-        text.append("\nthreshold " + rule(result.classifier()) + "\n");
+        text.append("\n" + TrainingMethodText.trainerLine(result.classifier().manifest()));
+        text.append("threshold " + rule(result.classifier()) + "\n");
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         Path model = result.files().get(0);
         text.append("wrote     " + (toFile ? model : "standard output") + " (" + Files.size(model) + " bytes)\n");

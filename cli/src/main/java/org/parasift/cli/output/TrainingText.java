@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.cli.internal.TrainingMethodText;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
@@ -89,15 +91,16 @@ public final class TrainingText {
     }
 
     private static String conclusion(FineTuneRun.Result run, String more, boolean toFile) throws IOException {
-        return table(run.selection())
+        boolean isPlain = run.training().corpus().plain();
+        return table(run.selection(), isPlain)
                 + fineTuning(run.training().model())
                 + more
                 + written(run.training(), toFile)
-                + gain(run.selection());
+                + gain(run.selection(), isPlain ? "texts" : "articles");
     }
 
     /** Compares the chosen model with the last candidate, which is the base model with the same topic setting. */
-    private static String gain(ModelSelection selection) {
+    private static String gain(ModelSelection selection, String unit) {
         ModelSelection.Candidate base =
                 selection.candidates().get(selection.candidates().size() - 1);
         Optional<Decisions> chosen = selection.candidates().stream()
@@ -110,10 +113,11 @@ public final class TrainingText {
         double f1 = shown(chosen.get().f1()) - shown(base.heldOut().get().f1());
         double kept = shown(chosen.get().kept()) - shown(base.heldOut().get().kept());
         if (f1 == 0 && kept == 0) {
-            return "gain      none: " + base.name() + " scores the same on held-out articles\n";
+            return "gain      none: " + base.name() + " scores the same on held-out " + unit + "\n";
         }
         return "gain      " + (f1 > 0 || kept > 0 ? "" : "none: ") + "spam F1 " + Figures.signed(f1)
-                + ", on-topic recall " + Figures.signed(kept) + " on held-out articles, compared with " + base.name()
+                + ", on-topic recall " + Figures.signed(kept) + " on held-out " + unit + ", compared with "
+                + base.name()
                 + "\n";
     }
 
@@ -160,7 +164,7 @@ public final class TrainingText {
                 + "\n\n";
     }
 
-    private static String table(ModelSelection selection) {
+    private static String table(ModelSelection selection, boolean isPlain) {
         boolean sites = selection.candidates().stream()
                 .anyMatch(one -> one.unseenSites().isPresent());
         List<List<String>> rows = new ArrayList<>();
@@ -176,7 +180,9 @@ public final class TrainingText {
                     cell(one.unseenSites(), Decisions::kept)));
         }
         StringBuilder text = new StringBuilder(
-                "How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
+                isPlain
+                        ? "How well each model labels held-out texts (1 is perfect)\n"
+                        : "How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
         ScoreTable.table(
                 text, rows.stream().map(row -> sites ? row : row.subList(0, 3)).toList());
         return text + "\nchosen    " + chosen + ": " + selection.reason() + "\n";
@@ -187,7 +193,7 @@ public final class TrainingText {
     }
 
     private static String written(TrainRun.Result result, boolean toFile) throws IOException {
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder(TrainingMethodText.of(result.model()));
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append("wrote     " + (toFile ? result.modelFile() : "standard output") + " ("
                 + size(result.model()) + ", " + Files.size(result.modelFile())
@@ -214,7 +220,9 @@ public final class TrainingText {
 
     /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
     public static String nextCommand(TrainRun.Result result, List<String> options) {
-        return nextCommand(commandFor(result), result.modelFile(), options);
+        String first = nextCommand(commandFor(result), result.modelFile(), options);
+        boolean alsoCleans = result.corpus().plain() && result.model().link() == Link.EITHER;
+        return alsoCleans ? first + nextCommand("clean", result.modelFile()) : first;
     }
 
     /** Returns the line that suggests how to use a model. */

@@ -14,6 +14,7 @@ import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.client.ClientBatches;
 import org.parasift.cli.internal.folder.FolderTarget;
@@ -275,11 +276,13 @@ public final class CleanCommand extends ArticleCommand {
             cannotClean =
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
-                            + "); use predict or classify to write the labels, or --drop to remove phrases";
+                            + "); " + DropLabels.ADVICE
+                            + ", or use predict or classify to write the labels, or --drop to remove phrases";
             if (requestField == null) {
                 throw new NoModelException(cannotClean);
             }
         }
+        DropLabels.warning(read).ifPresent(warning -> console.complain(model.shown() + ": " + warning));
         if (learnTemplates) {
             model.requireTemplateSupport(read);
         }

@@ -18,6 +18,7 @@ import org.parasift.classify.Trees;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.internal.TrainingMethodText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.features.FeatureRecipe;
@@ -110,9 +111,12 @@ public final class InspectCommand extends BaseCommand {
                         + " for each further one\n"));
         text.append("calibration  " + calibration(model.calibration()) + "\ndecisions    "
                 + (model.labels().contains(spam)
-                        ? "P(" + spam + "): " + Figures.thresholds(model.policy())
+                        ? "P(" + String.join(" or ", model.dropLabels()) + "): " + Figures.thresholds(model.policy())
                         : "none: there is no label " + spam)
                 + "\n");
+        if (!model.labelThresholds().isEmpty()) {
+            text.append("threshold    " + TrainingMethodText.labelRule(model) + "\n");
+        }
         model.topicModel()
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
                         + Figures.score(topic.threshold()) + ", review below " + Figures.score(topic.review())

@@ -20,10 +20,10 @@ import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.output.TuningText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.SamplingUnits;
-import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
@@ -132,23 +132,24 @@ public final class TuneCommand extends BaseCommand {
         check(!(modelOut && json.instead()), "-o - and --json - cannot both write to standard output");
         refuse("--drop-threshold", "cannot be combined with tune, which selects that threshold");
         Model old = model.read(console);
-        if (old.labels().size() != 2 || !old.labels().contains("spam")) {
+        if (old.dropLabels().isEmpty()) {
             throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", old.labels())
-                    + " (thresholds require spam and one other label)");
+                    + " (thresholds require spam; " + DropLabels.ADVICE + ")");
         }
         Corpus corpus = columns.readForModel(console, data, old.manifest()).spelledLike(old.labels());
         model.templateCoverage().check(corpus, console);
         Evaluation.Judged judged = Evaluation.judged(ParagraphClassifier.of(old), corpus, Intervals.NONE);
-        Evaluation evaluation = judged.evaluation();
+        Evaluation evaluation = RemovalPredictions.withDecisions(judged, old);
         List<Prediction> predictions = Evaluation.forAnyThreshold(old, judged.predictions());
+        List<Prediction> removals = RemovalPredictions.of(old, predictions);
         List<String> found = predictions.stream()
                 .map(row -> row.example().label())
                 .distinct()
                 .toList();
-        if (found.size() < 2) {
+        if (removals.stream().map(row -> row.example().label()).distinct().count() < 2) {
             throw corpus.invalid(
-                    found.isEmpty() ? "no labelled rows" : "only " + String.join("", found) + " rows",
-                    "rows of both labels that the model was not trained on");
+                    found.isEmpty() ? "no labelled rows" : "only " + String.join(" and ", found) + " rows",
+                    "rows to keep and rows to remove that the model was not trained on");
         }
         List<String> files = TrainedOn.files(old, corpus);
         boolean known = evaluation.onTrainingData() || !files.isEmpty();
@@ -160,9 +161,10 @@ public final class TuneCommand extends BaseCommand {
         SamplingUnits units = unit.of(corpus);
         Tuning.Goal target = goal.goal();
         Function<Tuning.Goal, Tuning> fromData =
-                other -> Tuning.of(old.labels(), predictions, units, other, reviewed(old.policy()), 1);
+                other -> Tuning.of(RemovalPredictions.LABELS, removals, units, other, reviewed(old.policy()), 1);
         Tuning chosen = fromData.apply(target);
-        Optional<Tuning> own = !chosen.supported() && !known && target instanceof Tuning.MinKept kept
+        boolean isOfSpam = old.labels().size() == 2 && old.dropLabels().equals(List.of("spam"));
+        Optional<Tuning> own = isOfSpam && !chosen.supported() && !known && target instanceof Tuning.MinKept kept
                 ? Tuning.ofModel(old, predictions, units, kept, Optional.ofNullable(review))
                 : Optional.empty();
         Tuning tuning = recounted(own.orElse(chosen), old, predictions);
@@ -172,7 +174,13 @@ public final class TuneCommand extends BaseCommand {
         boolean byArticle = !known
                 && !tuning.supported()
                 && units.name().equals("site")
-                && Tuning.of(old.labels(), predictions, SamplingUnits.of(corpus, false), target, Optional.empty(), 1)
+                && Tuning.of(
+                                RemovalPredictions.LABELS,
+                                removals,
+                                SamplingUnits.of(corpus, false),
+                                target,
+                                Optional.empty(),
+                                1)
                         .supported();
         boolean promised = tuning.supported() && !known;
         boolean writable = promised || anyway || own.isPresent();
@@ -180,7 +188,8 @@ public final class TuneCommand extends BaseCommand {
         if (!writable) {
             wrote = "nothing; -o with --anyway saves these thresholds without a guarantee";
         } else if (output != null) {
-            Model tuned = old.with(tuning.policy()).withManifest(manifest(old, corpus, tuning, promised));
+            Model tuned = RemovalPredictions.withThresholds(old, tuning.policy())
+                    .withManifest(manifest(old, corpus, tuning, promised));
             ModelOption.write(console, tuned, output);
             wrote = output.toString();
         }
@@ -197,13 +206,9 @@ public final class TuneCommand extends BaseCommand {
         }
     }
 
-    /** Classifies the rows again, because a decision rule can depend on the threshold. */
     private static Tuning recounted(Tuning tuning, Model old, List<Prediction> predictions) {
-        List<Prediction> actual = Evaluation.predictions(
-                ParagraphClassifier.of(old.with(tuning.policy())),
-                old.labels(),
-                predictions.stream().map(Prediction::example).toList());
-        return tuning.with(Decisions.of(old.labels(), actual, tuning.policy()).orElseThrow());
+        return tuning.with(
+                RemovalPredictions.counts(RemovalPredictions.withThresholds(old, tuning.policy()), predictions));
     }
 
     /** Returns the review threshold from the option, or else the model's if it has one. */

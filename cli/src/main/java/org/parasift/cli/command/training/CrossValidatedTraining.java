@@ -18,27 +18,33 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.internal.tuning.LabelAgreement;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.report.LearningCurve;
 
 /** Implements the modes of {@code train} that select among several candidates by cross-validation. */
-record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRun.Progress progress, boolean toFile) {
-    /** Fine-tunes the {@code -m} model, which is the default for labelled articles. */
+record CrossValidatedTraining(
+        Corpus corpus, TrainRun.Settings settings, LabelOptions labels, TrainRun.Progress progress, boolean toFile) {
+    /** Fine-tunes the {@code -m} model, which is the default for the labels on-topic and spam. */
     FinishedRun fineTune(Console console, ModelOption base) throws IOException {
         Model model = base.readNews(console);
         String name = String.valueOf(Path.of(base.shown()).getFileName());
-        FineTuneRun.Result run =
-                FineTuneRun.run(corpus, settings, new FineTuneRun.Base(model, name, Seeds.articles(console)), progress);
+        FineTuneRun.Result run = FineTuneRun.run(
+                corpus, settings, new FineTuneRun.Base(model, name, Seeds.articles(console)), labels, progress);
         if (base.hasDropThreshold() && !run.selection().fineTuned()) {
             console.complain("--drop-threshold was not stored, because a linear model was selected over the fine-tuned"
                     + " one; pass it to clean instead");
         }
-        LearningCurve.Learner learner = run.selection().fineTuned()
-                ? new FineTuner(model, settings.seed())::fit
-                : learner(run.training(), settings);
-        String ending = ownLabels(run.training().model(), model, name);
+        LearningCurve.Learner learner =
+                run.selection().fineTuned() ? fineTuner(model) : learner(run.training(), settings);
+        String ending = corpus.plain() ? "" : ownLabels(run.training().model(), model, name);
         String summary = TrainingText.details(run, settings.data(), toFile) + ending;
         String brief = TrainingText.brief(run, settings.data(), toFile) + ending;
         return new FinishedRun(run.training(), summary, Optional.of(brief), learner, Optional.of(run.selection()));
+    }
+
+    private LearningCurve.Learner fineTuner(Model start) {
+        FineTuner tuner = new FineTuner(start, settings.seed());
+        return corpus.plain() ? tuner::fitTexts : tuner::fit;
     }
 
     /** Says which labels the saved model follows, and how to improve it further. */
@@ -59,9 +65,9 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
         Optional<Choice> choice = candidates.size() > 1 ? Optional.of(choose(options, candidates)) : Optional.empty();
         TrainRun.Settings best = settings.with(choice.map(Choice::best).orElse(candidates.get(0)));
         TrainRun.Result result = TrainRun.run(
-                corpus, best, choice, new AfterChoice(progress, choice.isPresent() ? candidates.size() : 0));
-        String summary =
-                TrainingText.details(result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), toFile);
+                corpus, best, choice, labels, new AfterChoice(progress, choice.isPresent() ? candidates.size() : 0));
+        String summary = TrainingText.details(
+                result, choice, TrainRun.onUnseenSites(corpus, best, labels), settings.data(), toFile);
         return new FinishedRun(result, summary, Optional.empty(), learner(result, best), Optional.empty());
     }
 

@@ -24,6 +24,8 @@ final class MultiLabelTraining {
             "--keep-unrelated",
             "--topic-threshold",
             "--drop-threshold",
+            "--drop-label",
+            "--most-probable",
             "--held-out",
             "--report",
             "--compact",

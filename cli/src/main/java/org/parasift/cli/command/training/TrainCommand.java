@@ -25,6 +25,7 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.BinaryRelevance;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.news.RawArticle;
@@ -33,15 +34,17 @@ import org.parasift.train.report.LearningCurve;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Parses the options of {@code train} and passes control to the {@code *Training} class of the selected mode. */
 @Command(
         name = "train",
         header = "Trains a model on labelled data.",
-        description = "For articles labelled on-topic and spam, cross-validates the fine-tuned built-in model against a"
-                + " model trained from scratch and writes the better one. Other data is trained from scratch,"
-                + " with pretrained vectors if it has up to 5,000 rows and they help.",
+        description =
+                "For articles or single paragraphs labelled on-topic and spam, fine-tunes the built-in model, and"
+                        + " compares it with a model from scratch by cross-validation. Other labels are trained from scratch,"
+                        + " with thresholds that find rare labels, and with pretrained vectors if they help on up to 20,000 rows.",
         footer = """
 
                 Examples:
@@ -220,7 +223,7 @@ public final class TrainCommand extends BaseCommand {
         check(
                 shipped == null || (preset == null && data == null),
                 "--shipped cannot be combined with --preset or DATA");
-        Optional<String> unused = given(List.of("--report", "--vectors"));
+        Optional<String> unused = given(List.of("--report", "--vectors", "--drop-label"));
         check(unused.isEmpty(), unused.orElse("") + " cannot be combined with --preset or --shipped");
         check(
                 shipped != null || (data != null && !unlabelled.isEmpty()),
@@ -259,6 +262,7 @@ public final class TrainCommand extends BaseCommand {
     private void trainTribuo(Path from, Path to) throws IOException {
         String conflict = "a model saved in Tribuo's format does not support ";
         check(candidates.all().size() == 1, conflict + "comparing several trainers or recipes in one run");
+        check(given(List.of("--drop-label")).isEmpty(), conflict + "--drop-label");
         check(compact == 0, conflict + "--compact");
         check(!report.isWanted(), conflict + "--report");
         check(!OptionValues.isDash(output), conflict + "-o -");
@@ -309,7 +313,8 @@ public final class TrainCommand extends BaseCommand {
             progress.step("reading", 0, 1);
             Corpus corpus = columns.readForTraining(console, from);
             settings = settings(from, to); // after reading, which may choose the columns
-            CrossValidatedTraining training = new CrossValidatedTraining(corpus, settings, progress, toFile);
+            CrossValidatedTraining training =
+                    new CrossValidatedTraining(corpus, settings, labelOptions(corpus), progress, toFile);
             run = fineTunes(corpus)
                     ? training.fineTune(console, base)
                     : training.fromScratch(candidates, vectors.read(console, corpus.articles()));
@@ -326,13 +331,23 @@ public final class TrainCommand extends BaseCommand {
         return run.result().model();
     }
 
+    /** Articles of on-topic and spam get no label thresholds, because their model is for cleaning. */
+    private LabelOptions labelOptions(Corpus corpus) {
+        boolean isForCleaning = !corpus.plain() && FineTuneRun.supports(corpus);
+        try {
+            return base.labelOptions(corpus.labels(), candidates.isDefault() && !isForCleaning);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), corpus.file() + ": " + e.getMessage(), e);
+        }
+    }
+
     /** Decides whether to fine-tune, and rejects the options of fine-tuning if the data does not allow it. */
     private boolean fineTunes(Corpus corpus) {
         Optional<String> tuning = given(BASE_OPTIONS);
         if (tuning.isPresent() && !FineTuneRun.supports(corpus)) {
             throw corpus.invalid(
                     (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
-                    "articles labelled on-topic and spam, which " + tuning.get() + " requires");
+                    "the labels on-topic and spam, which " + tuning.get() + " requires");
         }
         return scratchOption().isEmpty() && FineTuneRun.supports(corpus);
     }

@@ -58,7 +58,7 @@ final class TribuoTraining {
         StringBuilder text = new StringBuilder("data      " + settings.data() + ": "
                 + Figures.count(corpus.counted().size(), corpus.plain() ? "text" : "paragraph") + "; labels "
                 + String.join(", ", corpus.labels()) + "\n"
-                + "trainer   " + settings.trainer() + "\n"
+                + "trainer   " + settings.trainer() + ", run by Tribuo\n"
                 + "held out  by " + result.split().name() + ": "
                 + Figures.count(result.split().groups(), "group") + ", "
                 + Figures.count(result.split().folds(), "fold") + "\n\n"

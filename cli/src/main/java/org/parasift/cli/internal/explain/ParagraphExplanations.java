@@ -88,10 +88,9 @@ public final class ParagraphExplanations {
         for (Explanation why :
                 paragraph == null ? explained.explain(article) : List.of(explained.explain(article, paragraph))) {
             int index = why.verdict().paragraph().index();
-            DecisionPolicy policy = classifier.model().policy();
             text.append(document.id() + ", paragraph " + index + ": " + article.text(index) + "\n");
-            String actual = describe(verdicts.get(index), policy);
-            String withoutTopic = describe(unfiltered.get(index), policy);
+            String actual = describe(verdicts.get(index), classifier.model());
+            String withoutTopic = describe(unfiltered.get(index), classifier.model());
             text.append(actual
                     + (actual.equals(withoutTopic) && !isFiltered ? "" : "without the topic filter: " + withoutTopic));
             if (why.verdict().basis() == Basis.TEMPLATE) {
@@ -176,10 +175,13 @@ public final class ParagraphExplanations {
         contributions.append(text, words, ContributionList.sum(words), filter.name());
     }
 
-    private static String describe(Verdict verdict, DecisionPolicy policy) {
+    private static String describe(Verdict verdict, Model model) {
+        DecisionPolicy policy = model.policy();
+        double probability =
+                model.dropLabels().stream().mapToDouble(verdict::probability).sum();
         String drop = verdict.probabilities().labels().contains(policy.dropLabel())
-                ? "; P(" + policy.dropLabel() + ") " + Figures.probability(verdict.probability(policy.dropLabel()))
-                        + ", " + Figures.thresholds(policy)
+                ? "; P(" + String.join(" or ", model.dropLabels()) + ") " + Figures.probability(probability) + ", "
+                        + Figures.thresholds(policy)
                 : "";
         return verdict.label() + ", probability " + Figures.probability(verdict.probability()) + drop + "; decision "
                 + verdict.decision() + "\n";

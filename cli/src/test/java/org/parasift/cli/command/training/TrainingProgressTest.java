@@ -16,6 +16,7 @@ import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.tuning.LabelOptions;
 
 class TrainingProgressTest {
     @Test
@@ -39,7 +40,8 @@ class TrainingProgressTest {
         Map<String, Double> steps = new LinkedHashMap<>();
         TrainRun.Progress progress = (what, done, of) -> steps.put(what, (double) done / of);
 
-        new CrossValidatedTraining(CorpusReader.readCsv(data, CsvColumns.USUAL), settings, progress, true)
+        new CrossValidatedTraining(
+                        CorpusReader.readCsv(data, CsvColumns.USUAL), settings, LabelOptions.DEFAULT, progress, true)
                 .fromScratch(new CandidateOptions(), Optional.empty());
 
         assertThat(steps.keySet()).anyMatch(step -> step.startsWith("trying 2 "));

@@ -1,0 +1,76 @@
+package org.parasift.cli.internal;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.parasift.classify.Model;
+import org.parasift.cli.output.Figures;
+import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.fit.SolverTrainer;
+import org.parasift.train.internal.tuning.LabelOptions;
+
+/** Names the trainer of a model, and says how the model selects a label. */
+public final class TrainingMethodText {
+
+    /** Further thresholds are left out. */
+    private static final int NAMED_LABELS = 6;
+
+    private TrainingMethodText() {}
+
+    /** Returns the lines {@code trainer} and, if training selected any, {@code threshold}. */
+    public static String of(Model model) {
+        return trainerLine(model.manifest()) + thresholds(model);
+    }
+
+    /** Returns the line {@code trainer} for the manifest of any model. */
+    public static String trainerLine(Map<String, String> manifest) {
+        return "trainer   " + trainer(manifest) + "\n";
+    }
+
+    private static String trainer(Map<String, String> manifest) {
+        if (manifest.containsKey(FineTuner.TOPIC)) {
+            return "Tribuo's LibLinear logistic regression";
+        }
+        String implementation = manifest.getOrDefault("provenance.trainer", "");
+        String name = manifest.getOrDefault("trainer", "unknown");
+        if (implementation.equals(SolverTrainer.class.getName())) {
+            return name + ": Parasift's own solver, not Tribuo's";
+        }
+        return name + (implementation.startsWith("org.tribuo.") ? ": Tribuo's trainer" : "");
+    }
+
+    private static String thresholds(Model model) {
+        if (!model.manifest().containsKey(LabelOptions.THRESHOLDS)) {
+            return "";
+        }
+        return "threshold chosen for macro F1: " + labelRule(model) + "\n"
+                + (model.labelThresholds().isEmpty()
+                        ? ""
+                        : "          The scores and predict use this rule; --most-probable turns it off.\n");
+    }
+
+    /** Describes the label thresholds, the lowest first. */
+    public static String labelRule(Model model) {
+        List<Double> thresholds = model.labelThresholds();
+        if (thresholds.isEmpty()) {
+            return "the most probable label applies";
+        }
+        List<Integer> lowest = IntStream.range(0, thresholds.size())
+                .boxed()
+                .sorted(Comparator.comparing(thresholds::get))
+                .limit(NAMED_LABELS)
+                .toList();
+        if (thresholds.size() == 2) {
+            double from = thresholds.get(lowest.get(0)) / (thresholds.get(0) + thresholds.get(1));
+            return "the label " + model.labels().get(lowest.get(0)) + " applies from a probability of "
+                    + Figures.score(from);
+        }
+        return "the label with the highest ratio of probability to threshold applies ("
+                + lowest.stream()
+                        .map(label -> model.labels().get(label) + ": " + Figures.score(thresholds.get(label)))
+                        .collect(Collectors.joining(", "))
+                + (thresholds.size() > NAMED_LABELS ? ", ...)" : ")");
+    }
+}
