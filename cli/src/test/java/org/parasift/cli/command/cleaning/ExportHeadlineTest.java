@@ -47,7 +47,7 @@ class ExportHeadlineTest {
         Run.in(root, "", "clean", export("a.docx"), "--out-dir", root.resolve("out"));
         assertThat(root.resolve("out/a.docx_1.txt"))
                 .content()
-                .startsWith("Border talks resume\n")
+                .startsWith("Talks resume\n")
                 .contains(TALKS);
     }
 

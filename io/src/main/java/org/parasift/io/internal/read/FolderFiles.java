@@ -198,7 +198,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     }
 
     /** Returns whether a file is the lock that Word keeps beside any open file. {@code ~$5bn deal.txt} may be an article. */
-    public static boolean isOfficeLock(String name, long size, Content content) {
+    public static boolean isOfficeLock(String name, long size, FileContent content) {
         if (!name.startsWith(OFFICE_LOCK_PREFIX) || size > MAX_LOCK_SIZE) {
             return false;
         }
@@ -207,11 +207,6 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         } catch (IOException e) {
             return true; // Word does not let others open it
         }
-    }
-
-    /** Opens a file. */
-    public interface Content {
-        InputStream open() throws IOException;
     }
 
     /** Returns whether a subfolder with this name is ignored. One named {@code SECURITY} or {@code NOTICE} holds articles. */

@@ -21,7 +21,7 @@ public final class RtfNames {
     private RtfNames() {}
 
     /** Returns whether a file is RTF. Classic Nexis names it {@code .doc}, which Word's binary format has too. */
-    public static boolean isRtf(String name, FolderFiles.Content content) {
+    public static boolean isRtf(String name, FileContent content) {
         if (!hasDocSuffix(name)) {
             return hasRtfSuffix(name);
         }
