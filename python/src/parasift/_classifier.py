@@ -61,9 +61,9 @@ class TextClassifier:
         compact: The number of highest-weighted features to keep.
         calibration: "none", "platt", "isotonic" or "auto".
         seed: The random seed.
-
         most_probable: Whether to predict the most probable label. Otherwise, unless a trainer or recipe is given,
             fit selects thresholds for macro F1, so that rare labels are found.
+
     Attributes:
         classes_: The labels, in the order of the columns of predict_proba.
         summary_: The cross-validated scores that training printed; empty for a loaded model.
@@ -74,8 +74,8 @@ class TextClassifier:
 
     _estimator_type = "classifier"  # for scikit-learn before 1.6
     _fitted: _Fitted | None = None
-
     most_probable: bool = False  # for pickles from before version 0.9
+
     def __init__(
         self,
         *,
@@ -93,8 +93,8 @@ class TextClassifier:
         self.compact = compact
         self.calibration = calibration
         self.seed = seed
-
         self.most_probable = most_probable
+
     def fit(self, X: Iterable[str | None], y: Any) -> Self:
         """Trains a model. Blank and missing texts are skipped with a warning.
 

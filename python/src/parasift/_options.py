@@ -44,10 +44,10 @@ class Options(TypedDict, total=False):
     whole_lines: bool
     markdown: bool
     keep_unrelated: bool
-
-
     drop_label: str | Iterable[str] | None
     most_probable: bool
+
+
 _FILES = ("model", "markup_model", "vectors", "templates")
 _SWITCHES = (
     "any_topic",

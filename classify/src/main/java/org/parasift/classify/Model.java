@@ -507,7 +507,8 @@ public final class Model {
 
     /**
      * Names the labels that cleaning removes. The {@link #policy} applies to the sum of their probabilities. If the model
-     * removed other labels before, its drop and review thresholds are reset to 0.5.
+     * removed other labels before, its drop and review thresholds are reset to 0.5. With two labels, the drop threshold is at
+     * least the {@linkplain #labelThresholds label's own}.
      *
      * @param labels some, but not all, of the model's labels
      * @return a copy, or this model if it already removes these labels
@@ -523,8 +524,8 @@ public final class Model {
         if (link() == Link.EITHER) {
             throw new IllegalArgumentException("a news model can drop only the label " + policy().dropLabel());
         }
-        DecisionPolicy even = DecisionPolicy.STANDARD;
-        return with(metadata.withPolicy(new DecisionPolicy(sorted.get(0), even.review(), even.drop()))
+        double drop = labelRules().thresholds().dropThreshold(labels().indexOf(sorted.get(0)));
+        return with(metadata.withPolicy(new DecisionPolicy(sorted.get(0), DecisionPolicy.STANDARD.review(), drop))
                 .withLabelRules(labelRules().withFurtherDropLabels(sorted.subList(1, sorted.size()))));
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -70,6 +71,12 @@ record LinearTraining(
         Model model = compact(onAll.join().with(chosen.calibration())).withGolden(Fitter.GOLDEN);
         manifest.putAll(rows.provenance(trainer));
         model = thresholds.applyTo(model.withManifest(manifest));
+        DecisionPolicy policy = model.policy();
+        int spam = model.labels().indexOf(policy.dropLabel());
+        if (spam >= 0) {
+            model = model.with(new DecisionPolicy(
+                    policy.dropLabel(), policy.review(), thresholds.thresholds().dropThreshold(spam)));
+        }
         if (!options.dropLabels().isEmpty()) {
             model = model.withDropLabels(options.dropLabels());
         }

@@ -29,6 +29,9 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, FineTuneRun.Base base
 
     private static final String SPAM = "spam";
 
+    /** A loss of spam F1 that gets a warning. */
+    private static final double NOTABLE = 0.02;
+
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     private static final int STEPS = 5;
 
@@ -110,6 +113,10 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, FineTuneRun.Base base
         if (!TrainedOn.files(base.model(), corpus).isEmpty()) {
             warnings.add("this data trained the " + base.name()
                     + " model, so its score and the fine-tuned score are optimistically biased.");
+        }
+        if (counts(ofBase).f1() - counts(ofTuned).f1() >= NOTABLE) {
+            warnings.add("the " + base.name() + " model labels held-out texts better than the fine-tuned one. Add more"
+                    + " rows of both labels, or keep using it.");
         }
         if (counts(ofScratch).f1() > counts(ofTuned).f1()
                 && PairedComparison.of(corpus.labels(), ofTuned, ofScratch, SamplingUnits.of(corpus), settings.seed())

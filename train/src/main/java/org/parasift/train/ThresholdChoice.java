@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.weights.LabelThresholds;
 import org.parasift.train.eval.Prediction;
@@ -44,7 +45,12 @@ record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predictions,
         for (int fold = 0; fold < folds.size(); fold++) {
             LabelThresholds ofOthers = search.candidates.get(search.bestStep(fold));
             for (Prediction row : folds.get(fold)) {
-                predictions.add(row.with(labels.get(ofOthers.select(probabilities(row))), row.probabilities()));
+                // Text that a news model cannot read is always marked for review, and has no threshold.
+                boolean isUnreadable = row.mildest() == Decision.REVIEW && row.harshest() == Decision.REVIEW;
+                predictions.add(
+                        isUnreadable
+                                ? row
+                                : row.with(labels.get(ofOthers.select(probabilities(row))), row.probabilities()));
             }
         }
         int best = search.bestStep(-1);

@@ -45,6 +45,7 @@ record TrainedModel(
                     }
                 });
         manifest.putIfAbsent("scores.heldOut", "none: all articles trained the base model");
+        manifest.remove(TrainingManifest.SEVERAL_LINES); // it would make clean read each article as one text
         manifest.put("base", baseName);
         manifest.put("calibration", "that of the base model");
         List<String> warnings = new ArrayList<>(dataWarnings(corpus));

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.MultiLabelClassifier;
-import org.parasift.cli.internal.TrainingMethodText;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;

@@ -1,4 +1,4 @@
-package org.parasift.cli.internal;
+package org.parasift.cli.output;
 
 import java.util.Comparator;
 import java.util.List;
@@ -6,13 +6,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
-import org.parasift.cli.output.Figures;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.SolverTrainer;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /** Names the trainer of a model, and says how the model selects a label. */
-public final class TrainingMethodText {
+final class TrainingMethodText {
 
     /** Further thresholds are left out. */
     private static final int NAMED_LABELS = 6;
@@ -20,12 +19,12 @@ public final class TrainingMethodText {
     private TrainingMethodText() {}
 
     /** Returns the lines {@code trainer} and, if training selected any, {@code threshold}. */
-    public static String of(Model model) {
+    static String of(Model model) {
         return trainerLine(model.manifest()) + thresholds(model);
     }
 
     /** Returns the line {@code trainer} for the manifest of any model. */
-    public static String trainerLine(Map<String, String> manifest) {
+    static String trainerLine(Map<String, String> manifest) {
         return "trainer   " + trainer(manifest) + "\n";
     }
 
@@ -52,7 +51,7 @@ public final class TrainingMethodText {
     }
 
     /** Describes the label thresholds, the lowest first. */
-    public static String labelRule(Model model) {
+    static String labelRule(Model model) {
         List<Double> thresholds = model.labelThresholds();
         if (thresholds.isEmpty()) {
             return "the most probable label applies";

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
-import org.parasift.cli.internal.TrainingMethodText;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
@@ -87,7 +86,7 @@ public final class TrainingText {
     /** Describes such a run without its score tables, so that it fits on one screen. */
     public static String brief(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
         String more = "more      add --report FILE.html, or redirect the output, for all scores\n";
-        return data(run.training(), from) + conclusion(run, more, toFile);
+        return rows(run.training(), from) + "\n" + conclusion(run, more, toFile);
     }
 
     private static String conclusion(FineTuneRun.Result run, String more, boolean toFile) throws IOException {
@@ -137,22 +136,26 @@ public final class TrainingText {
     }
 
     private static String data(TrainRun.Result result, Path from) {
-        Corpus corpus = result.corpus();
-        int counted = corpus.counted().size();
-        int left = corpus.examples().size() - counted;
         String groups = switch (result.split().name()) {
             case "text" -> " of near-duplicate texts, ";
             case "site" -> " of sites, ";
             default -> " of articles that share sentences, ";
         };
+        return rows(result, from)
+                + "held out  by " + result.split().name() + ": "
+                + Figures.count(result.split().groups(), "group") + groups
+                + Figures.count(result.split().folds(), "fold") + "\n\n";
+    }
+
+    private static String rows(TrainRun.Result result, Path from) {
+        Corpus corpus = result.corpus();
+        int counted = corpus.counted().size();
+        int left = corpus.examples().size() - counted;
         return "data      " + from + ": "
                 + (corpus.plain() ? "" : Figures.count(corpus.articles().size(), "article") + ", ")
                 + Figures.count(counted, corpus.plain() ? "text" : "paragraph")
                 + (left > 0 ? " and " + left + " skipped as unsure" : "")
-                + "; labels " + String.join(", ", corpus.labels()) + "\n"
-                + "held out  by " + result.split().name() + ": "
-                + Figures.count(result.split().groups(), "group") + groups
-                + Figures.count(result.split().folds(), "fold") + "\n\n";
+                + "; labels " + String.join(", ", corpus.labels()) + "\n";
     }
 
     private static String unseenSites(Scores scores) {
@@ -221,7 +224,9 @@ public final class TrainingText {
     /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
     public static String nextCommand(TrainRun.Result result, List<String> options) {
         String first = nextCommand(commandFor(result), result.modelFile(), options);
-        boolean alsoCleans = result.corpus().plain() && result.model().link() == Link.EITHER;
+        boolean alsoCleans = result.corpus().plain()
+                && (result.model().link() == Link.EITHER
+                        || !result.model().policy().dropLabel().equals("spam"));
         return alsoCleans ? first + nextCommand("clean", result.modelFile()) : first;
     }
 
@@ -236,6 +241,11 @@ public final class TrainingText {
                 new ArrayList<>(List.of(command, "FILE", "-m", near(model).toString()));
         words.addAll(options);
         return "use it    parasift " + ShellWords.line(words) + "\n";
+    }
+
+    /** Describes how a model selects a label. */
+    public static String labelRule(Model model) {
+        return TrainingMethodText.labelRule(model);
     }
 
     private static String size(Model model) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
@@ -15,6 +16,7 @@ import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.SingleTextModel.Input;
 import org.parasift.classify.internal.unrelated.SingleTextRow;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.KeyNumbers;
 import org.parasift.train.tribuo.internal.LogisticRegression;
 
@@ -29,8 +31,9 @@ final class SingleTextFit {
     /** The examples that pin the offset dominate the first gradient, to which LibLinear's tolerance is relative. */
     private static final double TOLERANCE = 1e-6;
 
-    // The weight from which the model's score starts falls from 1 by this much per row, down to the minimum.
-    private static final double TRUST_LOST_PER_ROW = 0.03;
+    // The weight from which the model's score starts falls from 1 by this much per row of the rarer label, down to the
+    // minimum.
+    private static final double TRUST_LOST_PER_ROW = 0.1;
     private static final double MIN_TRUST = 0.3;
 
     // The scales of the features, relative to words. A larger scale regularizes less.
@@ -44,6 +47,11 @@ final class SingleTextFit {
     /** The fraction of the story rows that must be in other languages before such a text can be removed. */
     private static final double OTHER_LANGUAGES = 0.2;
 
+    /** A table with more spam rows than this per story row is filled up with sample story. */
+    private static final int MOST_SPAM = 2;
+
+    private static final String SAMPLE = "story sample";
+
     // The columns are the offset, the intercept, the inputs, the words, and then the subwords.
     private static final int OFFSET = 0;
     private static final int INTERCEPT = 1;
@@ -56,21 +64,35 @@ final class SingleTextFit {
     private final double trust;
     private final List<Row> rows;
 
-    private record Row(SingleTextRow features, boolean isSpam) {}
+    private record Row(SingleTextRow features, boolean isSpam, boolean isSample) {}
 
     /** Scores at least one text with a model that has a network, and that was not fitted to these texts. */
     SingleTextFit(Model start, List<Example> texts) {
         this.dimensions = NetworkRows.networkOf(start).orElseThrow().vectors().size();
         this.maxLength = maxLength(texts);
+        long spam = texts.stream().filter(TrainingRow::isSpam).count();
+        long story = texts.size() - spam;
         // An earlier regression already reads the model's score, and is the offset of this one.
-        this.trust = NetworkRows.hasSingleTexts(start) ? 0 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * texts.size());
+        this.trust = NetworkRows.hasSingleTexts(start)
+                ? 0
+                : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * Math.min(spam, story));
         ParagraphClassifier classifier = ParagraphClassifier.of(NetworkRows.withSingleTexts(
                 start.withTemplates(SiteTemplates.NONE), SingleTextModel.untrained(dimensions, maxLength)));
-        this.rows = texts.parallelStream()
+        this.rows = Stream.concat(texts.stream(), sampleStory(spam, story)).toList().parallelStream()
                 .map(text -> NetworkRows.singleTextRow(text.configure(classifier), text.article())
-                        .map(features -> new Row(features, TrainingRow.isSpam(text))))
+                        .map(features -> new Row(
+                                features, TrainingRow.isSpam(text), text.kind().equals(SAMPLE))))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Fills up a table that is mostly spam, which would otherwise teach that any unfamiliar text is spam. */
+    private static Stream<Example> sampleStory(long spam, long story) {
+        List<String> sample = StorySample.PARAGRAPHS;
+        int count = (int) Math.max(0, Math.min(sample.size(), spam / MOST_SPAM - story));
+        return IntStream.range(0, count)
+                .mapToObj(i -> Example.ofText(SAMPLE, sample.get(i * sample.size() / count), "on-topic", "")
+                        .labelled("on-topic", SAMPLE, Sure.YES));
     }
 
     /** Allows twice the 95th percentile, so that a few whole articles in the table do not extend the limit. */
@@ -140,7 +162,8 @@ final class SingleTextFit {
     }
 
     private boolean knowsOtherLanguages() {
-        List<Row> story = rows.stream().filter(row -> !row.isSpam).toList();
+        List<Row> story =
+                rows.stream().filter(row -> !row.isSpam && !row.isSample).toList();
         return story.stream().filter(row -> row.features.isOtherLanguage()).count() > OTHER_LANGUAGES * story.size();
     }
 }

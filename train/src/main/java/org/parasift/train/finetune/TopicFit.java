@@ -98,7 +98,8 @@ record TopicFit(Model model, String description) {
                 .filter(story -> classifier.classify(story).stream()
                         .anyMatch(verdict -> verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT))
                 .count();
-        String drops = lost + " of " + stories.size() + " groups of your on-topic texts";
+        String drops = lost + " of " + stories.size() + (stories.size() == 1 ? " group" : " groups")
+                + " of your on-topic texts";
         return lost <= TOLERATED_IF_USEFUL * stories.size()
                 ? new TopicFit(base, "filter kept; it drops " + drops)
                 : new TopicFit(base.anySubject(), "filter disabled; it would drop " + drops);

@@ -43,7 +43,8 @@ final class Charts {
         if (chances.ofSpam()) {
             Scores.PerLabel own = report.evaluation().scores().label(ReportData.SPAM);
             double drop = report.model().policy().drop();
-            plot.named("model", own.recall(), own.precision(), "drop from " + drop);
+            plot.named(
+                    "model", own.recall(), own.precision(), report.scoresLabels() ? "this model" : "drop from " + drop);
             report.evaluation().baselines().forEach((name, scores) -> {
                 Scores.PerLabel spam = scores.label(ReportData.SPAM);
                 plot.named("rule", spam.recall(), spam.precision(), name);

@@ -14,7 +14,6 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.internal.Html;
 import org.parasift.train.report.internal.NumberFormats;
@@ -50,7 +49,8 @@ public record Report(
     public Report {
         List<String> labels = evaluation.scores().labels();
         DecisionPolicy policy = model.policy();
-        UnaryOperator<Prediction> scored = scoresLabels(model, split) ? row -> row : row -> row.decided(labels, policy);
+        UnaryOperator<Prediction> scored =
+                ReportData.scoresLabels(model, split) ? row -> row : row -> row.decided(labels, policy);
         List<Prediction> decided = predictions.stream().map(scored).toList();
         if (!decided.equals(predictions)) {
             evaluation = evaluation.with(decided);
@@ -72,13 +72,6 @@ public record Report(
             List<String> warnings,
             String command) {
         this(corpus, split, evaluation, predictions, model, findings, learning, warnings, command, Optional.empty());
-    }
-
-    /** Returns whether a report scores the predicted labels, as its training run did, instead of what cleaning removes. */
-    static boolean scoresLabels(Model model, Optional<Split> split) {
-        return split.isPresent()
-                && (model.manifest().containsKey(LabelOptions.THRESHOLDS)
-                        || split.get().name().equals("text"));
     }
 
     /** Returns a copy that also compares the candidate models. */

@@ -8,6 +8,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.report.internal.NumberFormats;
 
 /** The data that the sections of the page show; {@link Report} describes each part. */
@@ -35,6 +36,17 @@ interface ReportData {
     /** Returns whether the labels are spam and one other. */
     default boolean ofSpam() {
         return labels().size() == 2 && labels().contains(SPAM);
+    }
+
+    /** Returns whether a report scores the predicted labels, as its training run did, instead of what cleaning removes. */
+    static boolean scoresLabels(Model model, Optional<Split> split) {
+        return split.isPresent()
+                && (model.manifest().containsKey(LabelOptions.THRESHOLDS)
+                        || split.get().name().equals("text"));
+    }
+
+    default boolean scoresLabels() {
+        return scoresLabels(model(), split());
     }
 
     /** Returns the number of scored articles. */

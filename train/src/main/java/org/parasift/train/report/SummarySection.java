@@ -37,8 +37,7 @@ record SummarySection(ReportData report) {
                 .and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
                 .and(
                         "customThresholds",
-                        !Report.scoresLabels(report.model(), report.split())
-                                && !report.model().policy().equals(DecisionPolicy.STANDARD))
+                        !report.scoresLabels() && !report.model().policy().equals(DecisionPolicy.STANDARD))
                 .and("trainedOn", trainedOn.orElse(""));
     }
 

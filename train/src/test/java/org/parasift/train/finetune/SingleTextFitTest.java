@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Decision;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
@@ -23,6 +24,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
@@ -41,12 +43,30 @@ class SingleTextFitTest {
 
     @BeforeAll
     static void fitAndStore() throws IOException {
-        Path table = Path.of(System.getProperty("parasift.root", ".."), "docs/examples/paragraphs.csv");
-        Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1)
-                .fit(CorpusReader.readCsv(table, CsvColumns.USUAL));
+        Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fit(example("paragraphs.csv"));
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         ModelFile.write(model, file);
         taught = ParagraphClassifier.of(ModelFile.read(new ByteArrayInputStream(file.toByteArray())));
+    }
+
+    private static Corpus example(String name) throws IOException {
+        return CorpusReader.readCsv(
+                Path.of(System.getProperty("parasift.root", ".."), "docs/examples", name), CsvColumns.USUAL);
+    }
+
+    @Test
+    void listOfSpamWithFewStoryRowsKeepsOtherNews() throws IOException {
+        List<Example> all = example("paragraphs.csv").counted();
+        List<Example> rows = Stream.concat(
+                        all.stream().filter(TrainingRow::isSpam),
+                        all.stream().filter(row -> !TrainingRow.isSpam(row)).limit(4))
+                .toList();
+        ParagraphClassifier lopsided = ParagraphClassifier.of(
+                new FineTuner(ParagraphClassifier.builtIn().model(), 1).fitTexts(rows));
+
+        assertThat(example("paragraphs-test.csv").counted())
+                .filteredOn(row -> !TrainingRow.isSpam(row))
+                .noneMatch(row -> lopsided.classifyText(row.text()).decision() == Decision.DROP);
     }
 
     @Test
@@ -91,8 +111,8 @@ class SingleTextFitTest {
 
     @Test
     void untaughtLanguageIsLabelledButNotDropped() {
-        Verdict verdict =
-                taught.dropThreshold(0.5).classifyText("Скидки до 70% на зимнюю обувь только до конца недели.");
+        Verdict verdict = ParagraphClassifier.of(taught.model().with(DecisionPolicy.STANDARD))
+                .classifyText("Скидки до 70% на зимнюю обувь только до конца недели.");
 
         assertThat(verdict.label()).isEqualTo("spam");
         assertThat(verdict.decision()).isEqualTo(Decision.REVIEW);

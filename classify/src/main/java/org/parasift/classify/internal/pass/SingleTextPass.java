@@ -50,7 +50,9 @@ public final class SingleTextPass implements Pass {
         for (int i = 0; i < table.size(); i++) {
             Unit unit = table.get(i);
             boolean isAttachedBoilerplate = drops(unit.scores.probability()) && !drops(ofNetwork);
-            if (!isAttachedBoilerplate) {
+            // In a language that nobody has taught, only clear spam is worth more than even odds.
+            boolean isGuess = basis(unit).isUnreadable() && !drops(scores.probability());
+            if (!isAttachedBoilerplate && !isGuess) {
                 unit.prediction.set(scores, ArticleTopic.NONE); // the topic is among the inputs
                 unit.basis = basis(unit);
             }

@@ -123,7 +123,7 @@ public final class SingleTextScorer implements UnitScorer {
         List<Reason> reasons = new ArrayList<>();
         terms.forEach((feature, term) -> reasons.add(new Reason(feature, 1, term)));
         for (Input input : Input.values()) {
-            reasons.add(new Reason(input.feature(), inputs[input.ordinal()], term(input.ordinal())));
+            reasons.add(new Reason(input.feature(), 1, term(input.ordinal())));
         }
         return new Explanation(verdict, outputLayer.labels().get(1), output, logOdds, reasons);
     }

@@ -34,13 +34,13 @@ public record SingleTextModel(
     /** The dense inputs, in the order of the model file. */
     public enum Input {
         /** The log-odds of spam after all other passes. */
-        MODEL_SCORE("text:model-score"),
+        MODEL_SCORE("single:model"),
         /** The network's log-odds alone, which ignore the topic. */
-        NETWORK_SCORE("text:network-score"),
+        NETWORK_SCORE("single:network"),
         /** The logarithm of the length in hundreds of characters. */
-        LENGTH("shape:log-length"),
+        LENGTH("single:length"),
         /** 0.5 if the text ends like a sentence, and otherwise -0.5. */
-        ENDS_SENTENCE("shape:ends-sentence");
+        ENDS_SENTENCE("single:ending");
 
         private final String feature;
 
@@ -63,14 +63,14 @@ public record SingleTextModel(
         }
     }
 
-    /** Creates a regression whose weights are all 0. */
+    /** Creates a regression whose weights are all 0, and which reads every language. */
     public static SingleTextModel untrained(int dimensions, int maxLength) {
         return new SingleTextModel(
                 Collections.nCopies(Input.values().length, 0.0),
                 wordWeights(0, new TreeMap<>()),
                 new UnrelatedTuning(new TreeMap<>(), new float[dimensions]),
                 maxLength,
-                false);
+                true);
     }
 
     /** Converts an intercept and weights by feature key to {@link #words}. */

@@ -21,6 +21,16 @@ public record LabelThresholds(List<Double> values) {
         }
     }
 
+    /** Returns the default threshold for removing a label. Of two labels, it is removed only if it is also selected. */
+    public double dropThreshold(int label) {
+        return values.size() == 2 ? Math.max(0.5, roundedUp(values.get(label) / (values.get(0) + values.get(1)))) : 0.5;
+    }
+
+    /** Reports print a drop threshold in full. */
+    private static double roundedUp(double threshold) {
+        return Math.ceil(threshold * 10_000) / 10_000;
+    }
+
     /** Returns the index of the selected label; the first one in a tie. Allocates nothing. */
     public int select(double[] probabilities) {
         int best = 0;

@@ -18,9 +18,9 @@ import org.parasift.classify.Trees;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.internal.TrainingMethodText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
+import org.parasift.cli.output.TrainingText;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.io.JsonWriter;
 import picocli.CommandLine.Command;
@@ -115,7 +115,7 @@ public final class InspectCommand extends BaseCommand {
                         : "none: there is no label " + spam)
                 + "\n");
         if (!model.labelThresholds().isEmpty()) {
-            text.append("threshold    " + TrainingMethodText.labelRule(model) + "\n");
+            text.append("threshold    " + TrainingText.labelRule(model) + "\n");
         }
         model.topicModel()
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "

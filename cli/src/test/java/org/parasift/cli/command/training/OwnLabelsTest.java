@@ -67,6 +67,8 @@ class OwnLabelsTest {
         assertThat(use(row, "predict", "-", "--from=csv", "--to=labels", "--most-probable")
                         .out())
                 .isEqualTo("0\n");
+        assertThat(use("police q7\nenvoys q7\n", "clean", "-", "--drop-label=0").out())
+                .isEqualTo("police q7\n");
         assertThat(use("police q7\n", "clean", "-", "--drop-label=1").out()).isEqualTo("police q7\n");
     }
 
@@ -103,6 +105,25 @@ class OwnLabelsTest {
         assertThat(use(ARTICLE, "clean", "-").out()).isEqualTo(SCIENCE);
         assertThat(tune.out()).contains("9 texts (6 spam)").containsPattern("rows dropped +\\d +6");
         assertThat(ModelFile.read(tuned).dropLabels()).containsExactly("business", "sport");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("ci")
+    void cellsWithSeveralLinesDoNotStopCleaningInsideRecords() throws IOException {
+        train(Files.writeString(folder.resolve("cells.csv"), """
+                label,text
+                on-topic,"Talks resume
+                Envoys met in Geneva to discuss a ceasefire."
+                spam,"Share this article
+                Sign up for our newsletter"
+                """));
+        String story = "India and China agreed on Monday to withdraw troops from their disputed border.";
+
+        assertThat(use("text\n\"" + story + "\nShare this article\"\n", "clean", "-", "--from=csv")
+                        .out())
+                .contains(story)
+                .doesNotContain("Share");
     }
 
     @Test
