@@ -37,7 +37,7 @@ public final class DefaultSettings {
         FeatureRecipe recipe = TrainRun.usualRecipe(corpus.plain());
         Choice.Candidate fast = new Choice.Candidate(TrainerSpec.USUAL, Optional.of(recipe), name);
         // With on-topic and spam, layout matters more than meaning, and fine-tuning is the method for few labels.
-        boolean isForCleaning = !corpus.plain() && FineTuneRun.supports(corpus);
+        boolean isForCleaning = !corpus.plain() && corpus.labels().equals(List.of("on-topic", "spam"));
         if (vectors.isEmpty() && (isForCleaning || !isWithin(MAX_COMPARED_ROWS, corpus))) {
             return List.of(fast);
         }

@@ -116,7 +116,8 @@ public final class FineTuneRun {
         }
         TrainingOutput.requireFile(settings.output());
         if (corpus.plain()) {
-            return new TableRun(corpus, settings, base, options).run(progress);
+            TableRun.Result result = new TableRun(corpus, settings, base.model(), base.name(), options).run(progress);
+            return new Result(result.training(), result.selection());
         }
         progress.step("fine-tuning", 1, STEPS);
         return new FineTuneRun(corpus, settings, base).run(progress);
@@ -149,7 +150,9 @@ public final class FineTuneRun {
                 candidates(heldOut, bySite, baseline, forScratch.isEmpty()),
                 forScratch.orElseGet(() -> reasonForFineTuning(heldOut, baseline)));
         List<String> warnings = warnings();
-        baseline.anyTopic().flatMap(ofBase -> reversedLabels(base, ofBase)).ifPresent(warnings::add);
+        baseline.anyTopic()
+                .flatMap(ofBase -> TrainedModel.reversedLabels(base.name(), ofBase))
+                .ifPresent(warnings::add);
         if (forScratch.isPresent()) {
             warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
                     + base.name() + " model removes. Check it on other articles.");
@@ -163,15 +166,6 @@ public final class FineTuneRun {
                 corpus, chosen.warned(warnings), settings, json -> completeMetrics(json, scratch, selection));
         progress.step("done", STEPS, STEPS);
         return new Result(result, selection);
-    }
-
-    /** Returns a warning if the base model's decisions contradict most labels of both classes. */
-    static Optional<String> reversedLabels(Base base, Decisions decisions) {
-        if (decisions.recall() >= 0.5 || decisions.kept() >= 0.5) {
-            return Optional.empty();
-        }
-        return Optional.of("THE LABELS MAY BE REVERSED: the " + base.name() + " model contradicts most labels of both"
-                + " classes. Label the story on-topic, and what should be removed spam.");
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
@@ -316,7 +310,8 @@ public final class FineTuneRun {
     private TrainedModel fineTuned(TrainedModel scratch, List<Fold> folds) {
         List<Prediction> predictions = scorable(predictions(folds));
         Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, known, tuned.policy());
-        return TrainedModel.fineTuned(tuned, base.name(), corpus, settings, scratch.split(), evaluation, predictions);
+        return TrainedModel.fineTuned(
+                tuned, base.name(), corpus, settings.seed(), scratch.split(), evaluation, predictions);
     }
 
     private List<Candidate> candidates(Scored heldOut, Optional<Scored> bySite, Baseline baseline, boolean fineTuned) {

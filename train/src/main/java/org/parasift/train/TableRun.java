@@ -25,7 +25,7 @@ import org.parasift.train.internal.tuning.LabelOptions;
  * Implements {@link FineTuneRun} for single texts. The fine-tuned model, the base model and one from scratch are compared
  * by the labels that {@code predict} would give.
  */
-record TableRun(Corpus corpus, TrainRun.Settings settings, FineTuneRun.Base base, LabelOptions options) {
+record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String baseName, LabelOptions options) {
 
     private static final String SPAM = "spam";
 
@@ -35,10 +35,12 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, FineTuneRun.Base base
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     private static final int STEPS = 5;
 
-    FineTuneRun.Result run(TrainRun.Progress progress) throws IOException {
+    record Result(TrainRun.Result training, ModelSelection selection) {}
+
+    Result run(TrainRun.Progress progress) throws IOException {
         Split split = settings.split(corpus);
         progress.step("fine-tuning", 1, STEPS);
-        FineTuner tuner = new FineTuner(base.model(), settings.seed());
+        FineTuner tuner = new FineTuner(base, settings.seed());
         Model tuned = tuner.fit(corpus);
 
         progress.step("cross-validating the fine-tuned model", 2, STEPS);
@@ -48,25 +50,25 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, FineTuneRun.Base base
         progress.step("training from scratch", 3, STEPS);
         List<Prediction> ofScratch = fromScratch(split);
         List<Example> rows = ofTuned.stream().map(Prediction::example).toList();
-        List<Prediction> ofBase = Fold.of(base.model(), corpus.labels(), rows).predictions();
+        List<Prediction> ofBase = Fold.of(base, corpus.labels(), rows).predictions();
 
         progress.step("writing", 4, STEPS);
         ModelSelection selection = new ModelSelection(
                 List.of(
                         candidate(ModelSelection.FINE_TUNED, true, ofTuned),
                         candidate(ModelSelection.FROM_SCRATCH, false, ofScratch),
-                        candidate(base.name(), false, ofBase)),
+                        candidate(baseName, false, ofBase)),
                 "it learns your labels, and can also clean articles");
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned);
         TrainedModel trained = TrainedModel.fineTuned(
-                        thresholds.applyTo(tuned), base.name(), corpus, settings, split, evaluation, ofTuned)
+                        thresholds.applyTo(tuned), baseName, corpus, settings.seed(), split, evaluation, ofTuned)
                 .warned(warnings(ofTuned, ofScratch, ofBase));
         TrainRun.Result result = TrainRun.write(corpus, trained, settings, json -> {
             json.put("scoresOf", ModelSelection.FINE_TUNED);
             selection.writeTo(json.putObject("selection"));
         });
         progress.step("done", STEPS, STEPS);
-        return new FineTuneRun.Result(result, selection);
+        return new Result(result, selection);
     }
 
     private ThresholdChoice crossValidate(
@@ -109,13 +111,13 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, FineTuneRun.Base base
 
     private List<String> warnings(List<Prediction> ofTuned, List<Prediction> ofScratch, List<Prediction> ofBase) {
         List<String> warnings = new ArrayList<>();
-        FineTuneRun.reversedLabels(base, counts(ofBase)).ifPresent(warnings::add);
-        if (!TrainedOn.files(base.model(), corpus).isEmpty()) {
-            warnings.add("this data trained the " + base.name()
+        TrainedModel.reversedLabels(baseName, counts(ofBase)).ifPresent(warnings::add);
+        if (!TrainedOn.files(base, corpus).isEmpty()) {
+            warnings.add("this data trained the " + baseName
                     + " model, so its score and the fine-tuned score are optimistically biased.");
         }
         if (counts(ofBase).f1() - counts(ofTuned).f1() >= NOTABLE) {
-            warnings.add("the " + base.name() + " model labels held-out texts better than the fine-tuned one. Add more"
+            warnings.add("the " + baseName + " model labels held-out texts better than the fine-tuned one. Add more"
                     + " rows of both labels, or keep using it.");
         }
         if (counts(ofScratch).f1() > counts(ofTuned).f1()

@@ -11,10 +11,12 @@ import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** A model and its cross-validation, before anything is written. */
@@ -30,7 +32,7 @@ record TrainedModel(
             Model tuned,
             String baseName,
             Corpus corpus,
-            TrainRun.Settings settings,
+            long seed,
             Split split,
             Evaluation evaluation,
             List<Prediction> predictions) {
@@ -38,7 +40,7 @@ record TrainedModel(
         boolean isHeldOut = corpus.counted().stream()
                 .anyMatch(row -> !known.contains(row.article().id()));
         SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
-        TrainingManifest.of(corpus, split, evaluation, tuned.recipe(), settings.trainer(), settings.seed())
+        TrainingManifest.of(corpus, split, evaluation, tuned.recipe(), TrainerSpec.USUAL, seed)
                 .forEach((key, value) -> {
                     if (key.startsWith("data.") || key.equals("seed") || (key.startsWith("scores.") && isHeldOut)) {
                         manifest.putIfAbsent(key, value);
@@ -90,6 +92,15 @@ record TrainedModel(
                 "the model misses most held-out rows labelled " + String.join(", ", missed.subList(0, named))
                         + (named < missed.size() ? " and " + (missed.size() - named) + " more" : "")
                         + ". For a higher recall, label more such rows, or review rows in the order of that label's probability.");
+    }
+
+    /** Returns a warning if the base model's decisions contradict most labels of both classes. */
+    static Optional<String> reversedLabels(String baseName, Decisions decisions) {
+        if (decisions.recall() >= 0.5 || decisions.kept() >= 0.5) {
+            return Optional.empty();
+        }
+        return Optional.of("THE LABELS MAY BE REVERSED: the " + baseName + " model contradicts most labels of both"
+                + " classes. Label the story on-topic, and what should be removed spam.");
     }
 
     /** Returns the warnings that depend only on the data. */

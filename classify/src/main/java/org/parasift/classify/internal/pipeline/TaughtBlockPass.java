@@ -14,6 +14,7 @@ import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.classify.internal.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
@@ -34,18 +35,18 @@ final class TaughtBlockPass implements Pass {
 
     private final CompiledModel model;
     private final PageTuning labelled;
-    private final Supplier<Analyzer> analyzers;
+    private final Supplier<ArticleAnalyzer> analyzers;
     private final TemplateKeys keys = new TemplateKeys();
     private final Page block = new Page();
     private final FeatureVector words = new FeatureVector();
 
     /** Reads the text. The page's own analyzer cannot, because its table of the story is still in use. */
-    private @Nullable Analyzer analyzer;
+    private @Nullable ArticleAnalyzer analyzer;
 
     /** A block whose result the labels contradict, and its line in the text that is read. */
     private record Disputed(Unit unit, int line, boolean isLabelled, double change) {}
 
-    TaughtBlockPass(CompiledModel model, PageTuning labelled, Supplier<Analyzer> analyzers) {
+    TaughtBlockPass(CompiledModel model, PageTuning labelled, Supplier<ArticleAnalyzer> analyzers) {
         this.model = model;
         this.labelled = labelled;
         this.analyzers = analyzers;

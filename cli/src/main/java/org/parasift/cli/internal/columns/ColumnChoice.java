@@ -38,9 +38,8 @@ record ColumnChoice(ColumnSurvey survey, ReadingPlan plan, List<ColumnProfile> t
         if (survey.columns().size() < 2 || (found && (label.isPresent() || !hasConstantLabel(survey, plan)))) {
             return Optional.empty();
         }
-        List<ColumnProfile> texts = new ArrayList<>(text.map(List::of).orElseGet(() -> ColumnCandidates.texts(survey)));
-        List<ColumnProfile> labels =
-                new ArrayList<>(label.map(List::of).orElseGet(() -> ColumnCandidates.labels(survey)));
+        List<ColumnProfile> texts = new ArrayList<>(text.map(List::of).orElseGet(() -> survey.textCandidates()));
+        List<ColumnProfile> labels = new ArrayList<>(label.map(List::of).orElseGet(() -> survey.labelCandidates()));
         label.ifPresent(texts::remove);
         if (texts.isEmpty()) {
             return Optional.empty();

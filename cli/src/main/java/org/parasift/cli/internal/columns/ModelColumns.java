@@ -9,7 +9,6 @@ import java.util.Set;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.document.Format;
-import org.parasift.io.internal.columns.ColumnCandidates;
 import org.parasift.io.internal.columns.ColumnProfile;
 import org.parasift.io.internal.columns.ColumnSurvey;
 import org.parasift.io.internal.columns.TableSource;
@@ -115,12 +114,12 @@ public final class ModelColumns {
                 || Format.of(file.name())
                         .filter(Set.of(Format.CSV, Format.TSV, Format.XLSX, Format.PARQUET)::contains)
                         .isPresent()
-                || !ColumnCandidates.labels(survey).isEmpty();
+                || !survey.labelCandidates().isEmpty();
         if (!isTable || file.has(Map.of(Field.TEXT, Field.TEXT.usual()))) {
             return Optional.empty();
         }
         List<String> texts =
-                ColumnCandidates.texts(survey).stream().map(ColumnProfile::name).toList();
+                survey.textCandidates().stream().map(ColumnProfile::name).toList();
         if (texts.contains(number)) {
             return Optional.of(number);
         }

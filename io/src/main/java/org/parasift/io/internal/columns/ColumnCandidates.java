@@ -56,12 +56,12 @@ public final class ColumnCandidates {
     }
 
     /** Returns the columns that can be the text, the most likely first. */
-    public static List<ColumnProfile> texts(ColumnSurvey survey) {
-        List<ColumnProfile> varied = survey.columns().stream()
-                .filter(column -> column.kind() == ValueKind.WORDS && 5 * column.filled() > survey.rows())
+    static List<ColumnProfile> texts(List<ColumnProfile> columns, long rows) {
+        List<ColumnProfile> varied = columns.stream()
+                .filter(column -> column.kind() == ValueKind.WORDS && 5 * column.filled() > rows)
                 .filter(column ->
                         !isAnswers(column) || (column.distinct() > 1 && isNamed(column, TEXT) && isProse(column)))
-                .sorted(Comparator.comparingDouble(column -> -textScore(column, survey.rows())))
+                .sorted(Comparator.comparingDouble(column -> -textScore(column, rows)))
                 .toList();
         List<ColumnProfile> prose = varied.stream()
                 .filter(column -> isProse(column) || TEXT.contains(FieldNames.plain(column.name())))
@@ -88,10 +88,10 @@ public final class ColumnCandidates {
     }
 
     /** Returns the columns that can be the label, the most likely first. */
-    public static List<ColumnProfile> labels(ColumnSurvey survey) {
-        return survey.columns().stream()
-                .filter(column -> canBeLabel(column, survey.rows()))
-                .sorted(Comparator.comparingDouble(column -> -labelScore(column, survey.rows())))
+    static List<ColumnProfile> labels(List<ColumnProfile> columns, long rows) {
+        return columns.stream()
+                .filter(column -> canBeLabel(column, rows))
+                .sorted(Comparator.comparingDouble(column -> -labelScore(column, rows)))
                 .toList();
     }
 

@@ -161,7 +161,13 @@ public final class ColumnSurvey {
         return separator == '\t';
     }
 
-    long rows() {
-        return rows;
+    /** Returns the columns that can be the text, the most likely first. */
+    public List<ColumnProfile> textCandidates() {
+        return ColumnCandidates.texts(columns(), rows);
+    }
+
+    /** Returns the columns that can be the label, the most likely first. */
+    public List<ColumnProfile> labelCandidates() {
+        return ColumnCandidates.labels(columns(), rows);
     }
 }
