@@ -11,14 +11,13 @@ import org.parasift.text.Article;
 
 /** Classifies an article once for all of its rows, and forgets it after the last. Thread-safe. */
 final class ArticlePredictions {
-    private final ParagraphClassifier classifier;
     private final IdentityHashMap<Article, Pending> pending = new IdentityHashMap<>();
 
     private final class Pending {
         private int rowsSeen;
         private @Nullable List<Verdict> verdicts;
 
-        synchronized List<Verdict> verdicts(Document.Text article) {
+        synchronized List<Verdict> verdicts(Document.Text article, ParagraphClassifier classifier) {
             if (verdicts == null) {
                 verdicts = article.configure(classifier).classify(article.article());
             }
@@ -26,13 +25,9 @@ final class ArticlePredictions {
         }
     }
 
-    ArticlePredictions(ParagraphClassifier classifier) {
-        this.classifier = classifier;
-    }
-
     /** Returns the prediction for a row, which is the one that {@code evaluate} scores. */
-    Verdict of(RowInContext row) {
-        return take(row.article().article()).verdicts(row.article()).get(row.paragraph());
+    Verdict of(RowInContext row, ParagraphClassifier classifier) {
+        return take(row.article().article()).verdicts(row.article(), classifier).get(row.paragraph());
     }
 
     private synchronized Pending take(Article article) {

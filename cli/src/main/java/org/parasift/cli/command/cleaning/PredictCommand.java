@@ -56,6 +56,8 @@ public final class PredictCommand extends BaseCommand {
     @Mixin
     private final ModelOption model = new ModelOption();
 
+    private final ArticlePredictions inContext = new ArticlePredictions();
+
     @Mixin
     private final SingleOutputOption output = new SingleOutputOption();
 
@@ -204,7 +206,7 @@ public final class PredictCommand extends BaseCommand {
         }
         // With --all-probabilities a blank text gets the prior, because the Python package needs a class for every row.
         boolean unlabelled = text.article().paragraphs().isEmpty() && !allProbabilities;
-        PredictedRows.Result result = unlabelled ? PredictedRows.Result.NONE : predictor.predict(text);
+        PredictedRows.Result result = unlabelled ? PredictedRows.Result.NONE : predictor.predict(text, inContext);
         Document.Text row = RowInContext.of(text).map(RowInContext::row).orElse(text);
         if (rows.isTable()) {
             return () -> rows.of(row, result);

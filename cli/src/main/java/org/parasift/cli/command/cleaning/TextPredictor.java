@@ -26,7 +26,7 @@ sealed interface TextPredictor {
             return new MultiLabel(multiLabel.get());
         }
         ParagraphClassifier classifier = ParagraphClassifier.of(option.read(console));
-        return new SingleLabel(classifier, new ArticlePredictions(classifier));
+        return new SingleLabel(classifier);
     }
 
     /** Returns all labels of the model. */
@@ -50,9 +50,9 @@ sealed interface TextPredictor {
     String fingerprint();
 
     /** Predicts the labels of a record that was read as one paragraph or in its context, or that is blank. */
-    PredictedRows.Result predict(Document.Text text);
+    PredictedRows.Result predict(Document.Text text, ArticlePredictions articles);
 
-    record SingleLabel(ParagraphClassifier classifier, ArticlePredictions articles) implements TextPredictor {
+    record SingleLabel(ParagraphClassifier classifier) implements TextPredictor {
         @Override
         public Map<String, String> manifest() {
             return classifier.model().manifest();
@@ -92,9 +92,9 @@ sealed interface TextPredictor {
         }
 
         @Override
-        public PredictedRows.Result predict(Document.Text text) {
+        public PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
             Verdict verdict = RowInContext.of(text)
-                    .map(articles::of)
+                    .map(row -> articles.of(row, classifier))
                     .orElseGet(() -> text.configure(classifier)
                             .classifyText(text.article().text()));
             return new PredictedRows.Result(List.of(verdict.label()), verdict::probability);
@@ -123,7 +123,7 @@ sealed interface TextPredictor {
         }
 
         @Override
-        public PredictedRows.Result predict(Document.Text text) {
+        public PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
             MultiLabelPrediction prediction = classifier.predict(text.article().text());
             return new PredictedRows.Result(prediction.labels(), prediction::probability);
         }
