@@ -49,8 +49,13 @@ sealed interface TextPredictor {
     /** Returns a short string that identifies the model. */
     String fingerprint();
 
-    /** Predicts the labels of a record that was read as one paragraph or in its context, or that is blank. */
-    PredictedRows.Result predict(Document.Text text, ArticlePredictions articles);
+    /** Predicts the labels of a record that was read as one paragraph, or that is blank. */
+    PredictedRows.Result predict(Document.Text text);
+
+    /** Does the same, but classifies a row that was read in its context together with its article. */
+    default PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
+        return predict(text);
+    }
 
     record SingleLabel(ParagraphClassifier classifier) implements TextPredictor {
         @Override
@@ -92,11 +97,18 @@ sealed interface TextPredictor {
         }
 
         @Override
+        public PredictedRows.Result predict(Document.Text text) {
+            return result(text.configure(classifier).classifyText(text.article().text()));
+        }
+
+        @Override
         public PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
-            Verdict verdict = RowInContext.of(text)
-                    .map(row -> articles.of(row, classifier))
-                    .orElseGet(() -> text.configure(classifier)
-                            .classifyText(text.article().text()));
+            return RowInContext.of(text)
+                    .map(row -> result(articles.of(row, classifier)))
+                    .orElseGet(() -> predict(text));
+        }
+
+        private static PredictedRows.Result result(Verdict verdict) {
             return new PredictedRows.Result(List.of(verdict.label()), verdict::probability);
         }
     }
@@ -123,7 +135,7 @@ sealed interface TextPredictor {
         }
 
         @Override
-        public PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
+        public PredictedRows.Result predict(Document.Text text) {
             MultiLabelPrediction prediction = classifier.predict(text.article().text());
             return new PredictedRows.Result(prediction.labels(), prediction::probability);
         }
