@@ -13,7 +13,7 @@ import org.parasift.text.Article;
 final class ArticlePredictions {
     private final IdentityHashMap<Article, Pending> pending = new IdentityHashMap<>();
 
-    private final class Pending {
+    private static final class Pending {
         private int rowsSeen;
         private @Nullable List<Verdict> verdicts;
 
