@@ -953,6 +953,13 @@
         <module>spark</module>
       </modules>
     </profile>
+    <!-- Adds the module for sentence encoders (60 MB of dependencies). -->
+    <profile>
+      <id>encoder</id>
+      <modules>
+        <module>encoder</module>
+      </modules>
+    </profile>
     <!-- Compares the tokenizer with ICU4J on 20 million random strings. -->
     <profile>
       <id>long</id>

@@ -46,6 +46,18 @@ finish_steps() {
     return "$code"
 }
 
+# Sets PARASIFT_TEST_ENCODER to a folder with a real sentence encoder, unless it is set or the download fails.
+download_encoder() {
+    local name=Xenova/all-MiniLM-L6-v2 file
+    [ -z "${PARASIFT_TEST_ENCODER:-}" ] || return 0
+    for file in config.json tokenizer.json tokenizer_config.json onnx/model.onnx; do
+        curl -fsSL --connect-timeout 20 --max-time 180 --create-dirs -o "$work/$name/$file" \
+            "${HF_ENDPOINT:-https://huggingface.co}/$name/resolve/main/$file" ||
+            { echo "$name cannot be downloaded; the tests with a real encoder are skipped"; return 0; }
+    done
+    export PARASIFT_TEST_ENCODER=$work/$name
+}
+
 install_chromium() {
     if ! command -v chromium >/dev/null && command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
         { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends chromium; } \

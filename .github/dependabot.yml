@@ -10,6 +10,8 @@ updates:
         update-types: [minor, patch]
     ignore:
       - dependency-name: "ml.dmlc:*"
+      - dependency-name: "com.microsoft.onnxruntime:*"
+      - dependency-name: "ai.djl.huggingface:*"
       - dependency-name: "com.google.errorprone:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "org.apache.lucene:*"

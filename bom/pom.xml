@@ -48,6 +48,11 @@
         <artifactId>parasift-train</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.parasift</groupId>
+        <artifactId>parasift-encoder</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 </project>

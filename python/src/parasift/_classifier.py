@@ -10,8 +10,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from . import _arrays, _batches, _columns, _labels, _records, _saved_classes, _training
+from . import _arrays, _batches, _columns, _labels, _model_file, _records, _saved_classes, _training
 from ._errors import not_fitted, warn
+from ._options import flags
 from ._process import Process
 
 if TYPE_CHECKING:
@@ -63,6 +64,9 @@ class TextClassifier:
         seed: The random seed.
         most_probable: Whether to predict the most probable label. Otherwise, unless a trainer or recipe is given,
             fit selects thresholds for macro F1, so that rare labels are found.
+        encoder: The folder of a pretrained sentence encoder, which the model then needs for every prediction.
+            It requires the environment variable PARASIFT_ENCODER_JAR.
+        encoder_prefix: What the encoder expects before every text, such as "query: " for e5.
 
     Attributes:
         classes_: The labels, in the order of the columns of predict_proba.
@@ -74,7 +78,10 @@ class TextClassifier:
 
     _estimator_type = "classifier"  # for scikit-learn before 1.6
     _fitted: _Fitted | None = None
-    most_probable: bool = False  # for pickles from before version 0.9
+    # For pickles from before version 0.9.
+    most_probable: bool = False
+    encoder: str | os.PathLike[str] | None = None
+    encoder_prefix: str | None = None
 
     def __init__(
         self,
@@ -86,6 +93,8 @@ class TextClassifier:
         calibration: str | None = None,
         seed: int | None = 1,
         most_probable: bool = False,
+        encoder: str | os.PathLike[str] | None = None,
+        encoder_prefix: str | None = None,
     ) -> None:
         self.trainer = trainer
         self.recipe = recipe
@@ -94,6 +103,8 @@ class TextClassifier:
         self.calibration = calibration
         self.seed = seed
         self.most_probable = most_probable
+        self.encoder = encoder
+        self.encoder_prefix = encoder_prefix
 
     def fit(self, X: Iterable[str | None], y: Any) -> Self:
         """Trains a model. Blank and missing texts are skipped with a warning.
@@ -152,14 +163,22 @@ class TextClassifier:
             warn(f"{path} stores {', '.join(renamed)}, because the command line would alter or reject these labels")
 
     @classmethod
-    def load(cls, path: str | os.PathLike[str]) -> Self:
+    def load(cls, path: str | os.PathLike[str], encoder: str | os.PathLike[str] | None = None) -> Self:
         """Reads a .psm file, with the classes that it had in save(). No code in the file is run.
 
         A file from the command line, Java or version 0.4 has sorted strings as classes, and predicts lists
         if it assigns several labels per text.
+
+        Args:
+            path: The model file.
+            encoder: The folder of the model's sentence encoder, if that has moved without the model.
         """
         model = _training.Model.read(path)
-        return cls()._set_model(model.content, *_saved_classes.read(model), summary="")
+        loaded = cls()
+        if "encoder" in (manifest := _model_file.manifest(model.content)):
+            loaded.encoder = encoder or model.encoder_folder
+            loaded.encoder_prefix = manifest.get("encoder.prefix") or None
+        return loaded._set_model(model.content, *_saved_classes.read(model), summary="")
 
     def close(self) -> None:
         """Ends the Java process. A later prediction starts a new one."""
@@ -191,7 +210,8 @@ class TextClassifier:
     def _set_model(
         self, content: bytes, form: _labels.Form, classes: list[Any], names: list[str], summary: str
     ) -> Self:
-        self._fitted = _Fitted(content, form, classes, names, Process(_PREDICT, model=content))
+        arguments = (*_PREDICT, *flags({"encoder": self.encoder}))
+        self._fitted = _Fitted(content, form, classes, names, Process(arguments, model=content))
         self.classes_ = _arrays.labels(classes)
         self.summary_ = summary
         return self

@@ -48,7 +48,7 @@ class Options(TypedDict, total=False):
     most_probable: bool
 
 
-_FILES = ("model", "markup_model", "vectors", "templates")
+_FILES = ("model", "markup_model", "vectors", "templates", "encoder")
 _SWITCHES = (
     "any_topic",
     "keep_other_languages",

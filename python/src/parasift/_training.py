@@ -45,13 +45,15 @@ class Model:
     content: bytes
     labels: list[str]
     multi_label: bool
+    encoder_folder: str | None = None
 
     @staticmethod
     def read(file: str | os.PathLike[str]) -> "Model":
         path = Path(file).expanduser().absolute()
         content = path.read_bytes()
         description = json.loads(_run(["inspect", str(path), "--json"]).stdout)
-        return Model(content, description["labels"], description.get("multiLabel", False))
+        multi_label = description.get("multiLabel", False)
+        return Model(content, description["labels"], multi_label, description.get("encoderFolder"))
 
 
 @dataclass(frozen=True)

@@ -6,10 +6,13 @@ module org.parasift.features {
 
     // Subpackages are internal.
     exports org.parasift.features;
-    // The training jar, which needs this one, may be on the class path. A qualified export cannot name that.
+    // The training jar, which needs these, may be on the class path. A qualified export cannot name that.
+    exports org.parasift.features.internal.encoder;
     exports org.parasift.features.internal.network;
     exports org.parasift.features.hash to
             org.parasift.classify;
     exports org.parasift.features.text to
             org.parasift.classify;
+
+    uses org.parasift.features.internal.encoder.EncoderRuntime;
 }

@@ -607,12 +607,15 @@ public final class Model {
 
     /**
      * Sets the texts of the self-checks. {@link ModelFile} stores their probabilities when it writes the model, and verifies
-     * them when it reads it.
+     * them when it reads it. A model with a sentence encoder stores none, because its probabilities vary slightly by processor.
      *
      * @param texts the texts to store in the model
      * @return a copy
      */
     public Model withGolden(List<String> texts) {
+        if (recipe().encoder().isPresent()) {
+            return with(metadata.withSelfChecks(List.of()));
+        }
         Analyzer analyzer = pipeline.analyzer();
         List<SelfCheck> checks = texts.stream()
                 .map(text -> new String(text.getBytes(UTF_8), UTF_8)) // a file cannot hold an unpaired surrogate

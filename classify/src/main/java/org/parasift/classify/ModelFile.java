@@ -6,10 +6,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.encoder.EncoderException;
 
 /**
  * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.
@@ -17,7 +20,8 @@ import org.parasift.classify.internal.format.ModelContainer;
  * proportional to the file size. The same model always gives the same bytes.
  *
  * <p>Reading returns a {@link Model} that no longer needs its file. A damaged or unsupported file causes a
- * {@link ModelFormatException}. Streams stay open, so the caller must close them.
+ * {@link ModelFormatException}. Streams stay open, so the caller must close them. A model's sentence encoder is
+ * opened at the first prediction; {@link ParagraphClassifier#load(Path)} opens it at once.
  */
 public final class ModelFile {
     private ModelFile() {}
@@ -73,7 +77,21 @@ public final class ModelFile {
      * @throws ModelFormatException if the file is not a model that this version supports
      */
     public static Model read(Path file) throws IOException {
-        return read(file, ModelFile::parse);
+        Model model = read(file, ModelFile::parse);
+        model.recipe().encoder().ifPresent(encoder -> encoder.searchNear(file));
+        return model;
+    }
+
+    /** Opens the sentence encoder of a model file, if it has one. It is searched for unless a folder is given. */
+    static void openEncoder(FeatureRecipe recipe, Path file, List<Path> folders) {
+        try {
+            recipe.encoder().ifPresent(encoder -> {
+                encoder.searchNear(file);
+                encoder.open(folders);
+            });
+        } catch (EncoderException e) {
+            throw new ModelFormatException(file + ": " + e.getMessage(), e);
+        }
     }
 
     /** Parses a file of any kind of model, and names the file in errors. */

@@ -38,16 +38,17 @@ import org.parasift.features.Knowledge;
 /** Reads and writes the sections of a model file. */
 final class ModelSections {
     private static final String[] TAGS = {
-        "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC", "TOPV",
-        "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "SNGL", "PAGE", "OMIT", "TMPL", "CALI", "POLI", "RULE", "MANI",
-        "NAME", "GOLD"
+        "ENCD", "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC",
+        "TOPV", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "SNGL", "PAGE", "OMIT", "TMPL", "CALI", "POLI", "RULE",
+        "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        if (model.singleTexts().isPresent()
+        if (model.recipe().encoder().isPresent()
+                || model.singleTexts().isPresent()
                 || model.pageTuning().isPresent()
                 || labelRules(model).isPresent()) {
             return 9;

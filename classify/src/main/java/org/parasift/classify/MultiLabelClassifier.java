@@ -35,7 +35,26 @@ public final class MultiLabelClassifier {
      * @throws ModelFormatException if the file is not a multi-label model that this version can use
      */
     public static MultiLabelClassifier load(Path file) throws IOException {
-        return new MultiLabelClassifier(ModelFile.read(file, MultiLabelModel::read));
+        return load(file, List.of());
+    }
+
+    /**
+     * Loads a model from {@code train --encoder} whose sentence encoder is in another place than {@link #load(Path)} searches.
+     *
+     * @param file the {@code .psm} file
+     * @param encoder the folder of the encoder; ignored if the model uses none
+     * @return the classifier
+     * @throws IOException if the file cannot be read
+     * @throws ModelFormatException if the model cannot be used, or the folder does not hold the encoder that it was trained with
+     */
+    public static MultiLabelClassifier load(Path file, Path encoder) throws IOException {
+        return load(file, List.of(encoder));
+    }
+
+    private static MultiLabelClassifier load(Path file, List<Path> encoders) throws IOException {
+        MultiLabelModel model = ModelFile.read(file, MultiLabelModel::read);
+        ModelFile.openEncoder(model.recipe(), file, encoders);
+        return new MultiLabelClassifier(model);
     }
 
     /**

@@ -113,7 +113,26 @@ public final class ParagraphClassifier {
      * @throws ModelFormatException if the file is not a model that this version can use
      */
     public static ParagraphClassifier load(Path file) throws IOException {
-        return of(ModelFile.read(file));
+        return load(file, List.of());
+    }
+
+    /**
+     * Loads a model from {@code train --encoder} whose sentence encoder is in another place than {@link #load(Path)} searches.
+     *
+     * @param file the {@code .psm} file
+     * @param encoder the folder of the encoder; ignored if the model uses none
+     * @return the classifier
+     * @throws IOException if the file cannot be read
+     * @throws ModelFormatException if the model cannot be used, or the folder does not hold the encoder that it was trained with
+     */
+    public static ParagraphClassifier load(Path file, Path encoder) throws IOException {
+        return load(file, List.of(encoder));
+    }
+
+    private static ParagraphClassifier load(Path file, List<Path> encoders) throws IOException {
+        Model model = ModelFile.read(file);
+        ModelFile.openEncoder(model.recipe(), file, encoders);
+        return of(model);
     }
 
     /**

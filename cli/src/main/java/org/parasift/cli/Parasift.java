@@ -17,6 +17,7 @@ import org.parasift.cli.command.Verbs;
 import org.parasift.cli.internal.columns.AdviceException;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TooFewRowsException;
@@ -171,7 +172,7 @@ public final class Parasift {
         if (e instanceof ParameterException wrong) {
             return usage(console, wrong);
         }
-        if (e instanceof ModelFormatException || e instanceof NoModelException) {
+        if (e instanceof ModelFormatException || e instanceof NoModelException || e instanceof EncoderException) {
             console.complain(message(e));
             return ExitCode.UNUSABLE_MODEL;
         }

@@ -55,6 +55,7 @@ class LauncherTest {
             [ -z "${FAKE_BUILD_FAILS:-}" ] || exit 1
             case "$*" in
                 *spark*) mkdir -p spark/target; echo x >spark/target/parasift-spark.jar; echo a:b >spark/target/spark.classpath ;;
+                *encoder*) mkdir -p encoder/target; echo x >encoder/target/parasift-encoder.jar ;;
                 *bench*) mkdir -p bench/target; echo x >bench/target/benchmarks.jar ;;
                 *) mkdir -p cli/target; echo x >cli/target/parasift.jar ;;
             esac
@@ -341,6 +342,28 @@ class LauncherTest {
         assertThat(launch(Map.of("SPARK_HOME", "/none"), "spark").err()).contains("has no jars folder");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "train --encoder tiny",
+                "predict -m with.psm",
+                "predict --model=with.psm",
+                "compare plain.psm with.psm"
+            })
+    void buildsTheEncoderModuleAtItsFirstUse(String command) throws Exception {
+        Files.writeString(folder.resolve("plain.psm"), "\0\nvectors table=multilingual-2\n");
+        Files.writeString(folder.resolve("with.psm"), "\0\nvectors table=encoder-0123\n");
+        launch(Map.of(), "predict", "-m", "plain.psm");
+        launch(Map.of("PARASIFT_ENCODER_JAR", "own.jar"), command.split(" ", -1));
+        assertThat(builds()).hasSize(1);
+
+        launch(Map.of(), command.split(" ", -1));
+        launch(Map.of(), command.split(" ", -1));
+        assertThat(builds())
+                .hasSize(2)
+                .endsWith("built -B -ntp -Pencoder -pl encoder -am package -Dmaven.test.skip=true");
+    }
+
     @Test
     void saysWhichJdkItNeeds() throws Exception {
         assertThat(launch(Map.of("FAKE_VERSION", "11"), "train").err()).contains("is Java 11; JDK 17 or newer");
@@ -398,6 +421,7 @@ class LauncherTest {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         builder.environment().put("JAVA_HOME", root.resolve("jdk").toString());
+        builder.environment().remove("PARASIFT_ENCODER_JAR");
         builder.environment().putAll(environment);
         int code = builder.start().waitFor();
         return new Run(

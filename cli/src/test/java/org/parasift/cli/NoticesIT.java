@@ -29,13 +29,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 
-/** Checks the licence notices and the structure of the jars of the module that runs it: cli, bench or spark. */
+/** Checks the licence notices and the structure of the jars of the module that runs it: cli, bench, spark or encoder. */
 class NoticesIT {
     private static final Path PROJECT = Path.of(System.getProperty("parasift.root"));
     private static final String MODULE =
             Path.of("").toAbsolutePath().getFileName().toString();
-    private static final Map<String, String> SHADED_JARS =
-            Map.of("cli", "parasift.jar", "bench", "benchmarks.jar", "spark", "parasift-spark.jar");
+    private static final Map<String, String> SHADED_JARS = Map.of(
+            "cli",
+            "parasift.jar",
+            "bench",
+            "benchmarks.jar",
+            "spark",
+            "parasift-spark.jar",
+            "encoder",
+            "parasift-encoder.jar");
     private static final Path SHADED = Path.of("target", requireNonNull(SHADED_JARS.get(MODULE)));
 
     private static final String FOLDER = "META-INF/licences/";

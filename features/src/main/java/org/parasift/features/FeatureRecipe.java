@@ -11,6 +11,7 @@ import org.parasift.features.FeatureFamily.Repetition;
 import org.parasift.features.FeatureFamily.Runs;
 import org.parasift.features.FeatureFamily.Shape;
 import org.parasift.features.FeatureFamily.WordGrams;
+import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.token.Tailoring;
 
 /**
@@ -110,6 +111,11 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
             }
         }
         return Optional.empty();
+    }
+
+    /** {@return the sentence encoder that computes the vectors, if there is one; internal to Parasift} */
+    public Optional<SentenceEncoder> encoder() {
+        return vectorTable().flatMap(VectorTable::encoder);
     }
 
     /**

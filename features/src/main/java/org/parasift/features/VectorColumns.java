@@ -3,9 +3,10 @@ package org.parasift.features;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.text.ArticleText;
 
-/** Computes the vector of a paragraph: the sum of the pretrained vectors of its words, scaled to a fixed length. */
+/** Computes the vector of a paragraph: that of a sentence encoder, or the sum of those of its words, scaled to a fixed length. */
 final class VectorColumns {
     private VectorColumns() {}
 
@@ -19,14 +20,19 @@ final class VectorColumns {
 
     static void fill(VectorTable table, double scale, ArticleText text, int paragraph, float[] into, int at) {
         int end = at + table.dimensions();
-        Arrays.fill(into, at, end, 0);
-        table.subwords()
-                .split(
-                        text.chars(),
-                        text.tokens(),
-                        text.firstToken(paragraph),
-                        text.endToken(paragraph),
-                        (row, wordStart, wordEnd) -> table.add(row, 1, into, at));
+        SentenceEncoder encoder = table.encoder().orElse(null);
+        if (encoder != null) {
+            encoder.fill(new String(text.chars(), text.start(paragraph), text.length(paragraph)), into, at);
+        } else {
+            Arrays.fill(into, at, end, 0);
+            table.subwords()
+                    .split(
+                            text.chars(),
+                            text.tokens(),
+                            text.firstToken(paragraph),
+                            text.endToken(paragraph),
+                            (row, wordStart, wordEnd) -> table.add(row, 1, into, at));
+        }
         double squares = 0;
         for (int i = at; i < end; i++) {
             squares += (double) into[i] * into[i];

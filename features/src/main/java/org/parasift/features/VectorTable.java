@@ -10,17 +10,21 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
  * Pretrained vectors of words or {@linkplain Subwords subwords}, quantized to four bits per dimension. The vector of a text is
  * the sum of its entries' vectors, so the length of a vector is its weight. Immutable and thread-safe.
+ *
+ * <p>The table of a model from {@code train --encoder} has no rows. Its sentence encoder computes the vector of each text.
  *
  * @see FeatureFamily.Vectors
  */
@@ -55,10 +59,23 @@ public final class VectorTable {
     private final int firstRow;
 
     private final Subwords subwords;
+    private final @Nullable SentenceEncoder encoder;
+
+    private VectorTable(SentenceEncoder encoder) {
+        this.encoder = encoder;
+        name = encoder.reference().tableName();
+        dimensions = encoder.dimensions();
+        bytes = new byte[0];
+        keys = new long[0];
+        scales = new float[0];
+        firstRow = 0;
+        subwords = new Subwords(KeyTable.of(keys), false);
+    }
 
     private VectorTable(String name, byte[] bytes) {
         this.name = name;
         this.bytes = bytes;
+        this.encoder = null;
         ByteBuffer in = ByteBuffer.wrap(bytes);
         require(in.getInt() == MAGIC, "wrong signature");
         dimensions = in.getInt();
@@ -139,6 +156,16 @@ public final class VectorTable {
     }
 
     /**
+     * Creates the table that stands for a sentence encoder in a recipe. Internal to Parasift.
+     *
+     * @param encoder the encoder
+     * @return a table without rows
+     */
+    public static VectorTable ofEncoder(SentenceEncoder encoder) {
+        return new VectorTable(encoder);
+    }
+
+    /**
      * Restores a table from the result of {@link #toBytes}.
      *
      * @param bytes the serialized table
@@ -163,6 +190,11 @@ public final class VectorTable {
     /** {@return whether this is a {@linkplain #builtIn(String) built-in} table} */
     public boolean isBuiltIn() {
         return BUILT_IN_NAMES.contains(name);
+    }
+
+    /** {@return the sentence encoder that this table stands for, if any; internal to Parasift} */
+    public Optional<SentenceEncoder> encoder() {
+        return Optional.ofNullable(encoder);
     }
 
     /** {@return the dimension of the vectors} */
@@ -218,7 +250,10 @@ public final class VectorTable {
     @Override
     @SuppressWarnings("exports") // the annotation is needed only at compile time
     public boolean equals(@Nullable Object other) {
-        return other instanceof VectorTable table && name.equals(table.name) && Arrays.equals(bytes, table.bytes);
+        return other instanceof VectorTable table
+                && name.equals(table.name)
+                && Arrays.equals(bytes, table.bytes)
+                && Objects.equals(encoder, table.encoder);
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.io.TemplateFile;
@@ -54,11 +55,20 @@ final class SharedModel implements Serializable {
     static Model read(String name, SparkSession spark) throws IOException {
         File local = new File(name);
         if (local.exists()) {
-            return ModelFile.read(local.toPath());
+            return supported(ModelFile.read(local.toPath()));
         }
         try (InputStream in = open(name, spark)) {
-            return ModelFile.read(in);
+            return supported(ModelFile.read(in));
         }
+    }
+
+    /** Refuses a model that the executors could not run, because they lack its encoder. */
+    private static Model supported(Model model) {
+        if (model.recipe().encoder().isPresent()) {
+            throw new ModelFormatException(
+                    "Spark cannot run a model with a sentence encoder (use parasift predict, or train without --encoder)");
+        }
+        return model;
     }
 
     /** Reads a template file, which is found as in {@link #read}. */
@@ -138,7 +148,7 @@ final class SharedModel implements Serializable {
     /** Returns the bytes of a model's file. */
     static byte[] bytes(Model model) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        ModelFile.write(model, bytes);
+        ModelFile.write(supported(model), bytes);
         return bytes.toByteArray();
     }
 }

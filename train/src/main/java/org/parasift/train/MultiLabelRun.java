@@ -1,6 +1,8 @@
 package org.parasift.train;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +131,7 @@ public final class MultiLabelRun {
                 TrainingOutput.withSplit(best.scores().toJson(), split));
         progress.step("done", steps, steps);
         return new Result(
-                MultiLabelClassifier.load(files.model()),
+                MultiLabelClassifier.read(new ByteArrayInputStream(Files.readAllBytes(files.model()))),
                 split,
                 tried,
                 new Tried(best.candidate(), best.scores()),

@@ -68,6 +68,8 @@ final class TrainingManifest {
             manifest.put("data.replacedSequences", Long.toString(corpus.replaced()));
         }
         manifest.put("recipe", recipe.toString());
+        recipe.encoder()
+                .ifPresent(encoder -> manifest.putAll(encoder.reference().manifest()));
         manifest.put("scores.heldOut", split.name() + ", " + split.folds() + " folds of " + split.groups() + " groups");
         manifest.put("seed", Long.toString(seed));
         manifest.put("trainer", trainer.toString());

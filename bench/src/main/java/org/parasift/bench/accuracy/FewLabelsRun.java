@@ -21,12 +21,14 @@ import org.parasift.bench.accuracy.TunedCompetitor.TextForm;
 import org.parasift.bench.model.TribuoPipeline;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Programs;
+import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.text.Article;
 import org.parasift.train.Choice;
 import org.parasift.train.DefaultSettings;
@@ -46,6 +48,9 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
 public final class FewLabelsRun {
     /** The file of news articles whose sections are the labels. */
     public static final String SECTIONS = "topics/topics-dev.jsonl.xz";
+
+    /** The file of real labelled sets, with the fields {@code set}, {@code part}, {@code label} and {@code text}. */
+    public static final String OWN_LABELS = "own-labels/sets.jsonl.xz";
 
     private static final String PARASIFT = "Parasift";
     private static final String TF_IDF = "tf-idf, logistic regression";
@@ -113,6 +118,23 @@ public final class FewLabelsRun {
                         hashes,
                         "Parasift's settings were selected on other data sets, but these informed the use of vectors")
                 .withFinding(run.findings.get(1));
+    }
+
+    /** Adds to a report the comparison with a sentence encoder, on {@value #OWN_LABELS}. */
+    public static ScoreReport withEncoder(ScoreReport report, Path data, Path encoder, Consumer<String> progress)
+            throws IOException {
+        List<Table> tables = new ArrayList<>(report.tables());
+        TreeMap<String, String> hashes = new TreeMap<>(report.hashes());
+        Path folder = Files.createTempDirectory("parasift-bench");
+        try {
+            tables.addAll(new OwnLabelsRun(encoder, folder).run(data.resolve(OWN_LABELS), hashes, progress));
+        } catch (EncoderException e) {
+            throw new BenchException(String.valueOf(e.getMessage()), e);
+        } finally {
+            Programs.delete(folder);
+        }
+        return new ScoreReport(report.name(), report.title(), tables, hashes, report.input())
+                .withFinding(report.finding());
     }
 
     /** Labels each article, with its title, as geopolitics or by its section. Borderline articles are skipped. */

@@ -31,6 +31,7 @@ public final class HelpLayout {
             new Group(
                     "Training options",
                     "--trainer --trainer-config --recipe --vectors --compact --calibration --preset"),
+            new Group("Sentence encoder options", "--encoder --encoder-prefix"),
             new Group(
                     "Input options",
                     "--from --encoding --whole --na-is-label --strict --lenient --largest-record --largest-ratio"),
@@ -63,9 +64,16 @@ public final class HelpLayout {
 
     /** The options that a command inherits from {@link ModelOption} only to explain why it refuses them. */
     private static final Map<String, List<String>> REFUSED = Map.of(
-            "predict", List.of("--templates", "--drop-threshold"),
-            "train", List.of("--templates"),
-            "tune", List.of("--drop-threshold"));
+            "predict",
+            List.of("--templates", "--drop-threshold"),
+            "train",
+            List.of("--templates"),
+            "adapt",
+            List.of("--encoder"),
+            "spark",
+            List.of("--encoder"),
+            "tune",
+            List.of("--drop-threshold"));
 
     /** A heading and the space-separated names of its options. */
     private record Group(String heading, String options) {}

@@ -12,11 +12,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
@@ -25,6 +27,8 @@ import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.TemplateFile;
 import org.parasift.train.adapt.Adaptation;
 import org.parasift.train.internal.tuning.LabelOptions;
@@ -97,6 +101,15 @@ public final class ModelOption {
                     "Do not look for advertisements and paragraphs on another topic, which also protects a story's digressions.")
     private boolean keepUnrelated;
 
+    @Option(
+            names = "--encoder",
+            paramLabel = "DIR",
+            description =
+                    "Folder of a pretrained sentence encoder, with an ONNX file and tokenizer.json. 'train' fits a classifier on it. Other commands need the option only if that folder has moved without the model.")
+    private @Nullable Path encoder;
+
+    private boolean opensEncoder = true;
+
     /** The bytes of a model from a pipe, once they have been read to find its kind. */
     private byte @Nullable [] piped;
 
@@ -113,6 +126,34 @@ public final class ModelOption {
 
     public boolean isBuiltIn() {
         return model == null || model.equals(BUILT_IN);
+    }
+
+    /** Returns the folder that {@code --encoder} names. */
+    public Optional<Path> encoder() {
+        return Optional.ofNullable(encoder);
+    }
+
+    /** Makes reading leave a model's sentence encoder closed. */
+    public ModelOption withoutOpeningEncoder() {
+        opensEncoder = false;
+        return this;
+    }
+
+    /** Opens the model's sentence encoder, if it has one. It is searched for unless folders are given. */
+    public void openEncoder(FeatureRecipe recipe, List<Path> folders) {
+        try {
+            recipe.encoder().ifPresent(own -> own.open(folders));
+        } catch (EncoderException e) {
+            throw new NoModelException(shown() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void applyEncoderOption(FeatureRecipe recipe, Console console) {
+        if (encoder != null && recipe.encoder().isEmpty()) {
+            console.complain(shown() + ": the model uses no sentence encoder, so --encoder has no effect");
+        } else if (opensEncoder) {
+            openEncoder(recipe, encoder().stream().toList());
+        }
     }
 
     public boolean hasDropThreshold() {
@@ -146,10 +187,14 @@ public final class ModelOption {
         refuseForMultiLabel(templateFile, "--templates");
         refuseForMultiLabel(dropLabels.isEmpty() ? null : dropLabels, "--drop-label");
         refuseForMultiLabel(mostProbable ? Boolean.TRUE : null, "--most-probable");
-        return Optional.of(
-                piped == null
-                        ? MultiLabelClassifier.load(model)
-                        : MultiLabelClassifier.read(new ByteArrayInputStream(piped)));
+        try (InputStream in = piped == null ? Files.newInputStream(model) : new ByteArrayInputStream(piped)) {
+            MultiLabelClassifier read = MultiLabelClassifier.read(in);
+            read.recipe().encoder().ifPresent(own -> own.searchNear(Objects.requireNonNull(model)));
+            applyEncoderOption(read.recipe(), console);
+            return Optional.of(read);
+        } catch (ModelFormatException e) {
+            throw new ModelFormatException(shown() + ": " + e.getMessage(), e);
+        }
     }
 
     private void refuseForMultiLabel(@Nullable Object value, String option) {
@@ -185,6 +230,7 @@ public final class ModelOption {
     /** Reads the model, opening a named file with the given loader. */
     public Model read(Console console, Loader loader) throws IOException {
         Model read = readAsItIs(console, loader);
+        applyEncoderOption(read.recipe(), console);
         if (topicThreshold != null) {
             if (read.topicModel().isEmpty()) {
                 throw new NoModelException(

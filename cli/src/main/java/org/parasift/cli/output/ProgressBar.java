@@ -18,7 +18,7 @@ public final class ProgressBar implements AutoCloseable {
     private final Console console;
     private final boolean bar;
     private final LongSupplier clock;
-    private final long start;
+    private long start;
     private long next;
 
     public ProgressBar(Console console, boolean resultsOnStandardOutput) {
@@ -31,6 +31,11 @@ public final class ProgressBar implements AutoCloseable {
         this.clock = clock;
         this.start = clock.getAsLong();
         this.next = start + (bar ? SECOND : 10 * SECOND);
+    }
+
+    /** Counts the time from now. */
+    public void restart() {
+        start = clock.getAsLong();
     }
 
     public double seconds() {

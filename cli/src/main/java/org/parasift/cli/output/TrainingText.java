@@ -269,6 +269,12 @@ public final class TrainingText {
                     one.candidate().trainer(),
                     one.candidate().name()));
         }
+        Choice.Tried first = choice.tried().get(0);
+        if (first.candidate().equals(choice.best())
+                && choice.tried().stream().anyMatch(other -> other.accuracy() > first.accuracy())) {
+            text.append(
+                    "          The first settings are preferred, and the lead of the others is within the noise.\n");
+        }
         return text.append('\n').toString();
     }
 

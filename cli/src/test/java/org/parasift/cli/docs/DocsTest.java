@@ -65,7 +65,8 @@ class DocsTest {
     void theArchitecturePagesNameWhatExists() throws IOException {
         Map<String, String> sources = new TreeMap<>();
         Set<String> packages = new TreeSet<>();
-        for (String module : List.of("core", "features", "classify", "io", "train", "cli", "bench", "spark")) {
+        for (String module :
+                List.of("core", "features", "classify", "io", "train", "cli", "bench", "spark", "encoder")) {
             try (Stream<Path> files = Files.walk(Run.PROJECT.resolve(module).resolve("src"))) {
                 for (Path file :
                         files.filter(file -> file.toString().endsWith(".java")).toList()) {

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tribuo.CategoricalInfo;
 import org.tribuo.Dataset;
@@ -38,6 +39,9 @@ final class MatrixDataset extends Dataset<Label> {
     private final transient FeatureMatrix matrix;
     private final transient ImmutableOutputInfo<Label> outputs;
     private @Nullable ImmutableFeatureMap features;
+
+    /** The name of each column, so that examples share the strings and their hash codes. */
+    private String @Nullable [] columnNames;
 
     MatrixDataset(FeatureMatrix matrix) {
         super(new SimpleDataSourceProvenance("Parasift feature matrix", FACTORY), FACTORY);
@@ -84,6 +88,15 @@ final class MatrixDataset extends Dataset<Label> {
         return HexFormat.of().toHexDigits(column);
     }
 
+    private synchronized String[] columnNames() {
+        if (columnNames == null) {
+            columnNames = IntStream.range(0, matrix.columns())
+                    .mapToObj(MatrixDataset::name)
+                    .toArray(String[]::new);
+        }
+        return columnNames;
+    }
+
     @Override
     public int size() {
         return matrix.size();
@@ -91,11 +104,12 @@ final class MatrixDataset extends Dataset<Label> {
 
     @Override
     public Example<Label> getExample(int row) {
+        String[] all = columnNames();
         int from = matrix.start()[row];
         String[] names = new String[matrix.start()[row + 1] - from];
         double[] values = new double[names.length];
         for (int i = 0; i < names.length; i++) {
-            names[i] = name(matrix.column()[from + i]);
+            names[i] = all[matrix.column()[from + i]];
             values[i] = matrix.value()[from + i];
         }
         Example<Label> example = new ArrayExample<>(new Label(matrix.labels().get(matrix.label()[row])), names, values);
@@ -141,12 +155,13 @@ final class MatrixDataset extends Dataset<Label> {
     @Override
     public synchronized ImmutableFeatureMap getFeatureIDMap() {
         if (features == null) {
+            String[] all = columnNames();
             MutableFeatureMap observed = new MutableFeatureMap();
             for (int column = 0; column < matrix.columns(); column++) {
-                observed.put(new CategoricalInfo(name(column)));
+                observed.put(new CategoricalInfo(all[column]));
             }
             for (int i = 0; i < matrix.start()[size()]; i++) {
-                observed.add(name(matrix.column()[i]), matrix.value()[i]);
+                observed.add(all[matrix.column()[i]], matrix.value()[i]);
             }
             features = new ImmutableFeatureMap(observed);
         }

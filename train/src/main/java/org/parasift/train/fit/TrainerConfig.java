@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import libsvm.svm;
@@ -22,6 +23,9 @@ import org.tribuo.Dataset;
 import org.tribuo.Model;
 import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
+import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
+import org.tribuo.classification.liblinear.LinearClassificationType;
+import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
 
 /**
  * A Tribuo classification trainer described by an OLCUT configuration file in XML or JSON. The trainer is the component
@@ -31,19 +35,31 @@ import org.tribuo.classification.Label;
  */
 public final class TrainerConfig {
     private static final String DEFAULT_NAME = "trainer";
+    private static final int MAX_ITERATIONS = 100;
+    private static final double TOLERANCE = 1e-3;
 
     /** Held here because {@code java.util.logging} forgets the level of a logger that nothing refers to. */
     private static final List<Logger> LOGGERS =
             List.of(Logger.getLogger("org.tribuo"), Logger.getLogger("com.oracle.labs.mlrg.olcut"));
 
+    /** The configuration, or a description of the settings if there is none. */
     private final Path file;
-    private final String component;
+
+    private final Supplier<Trainer<Label>> trainers;
     private final Trainer<Label> prototype;
 
-    private TrainerConfig(Path file, String component) {
+    private TrainerConfig(Path file, Supplier<Trainer<Label>> trainers) {
         this.file = file;
-        this.component = component;
-        this.prototype = newTrainer();
+        this.trainers = trainers;
+        this.prototype = trainers.get();
+    }
+
+    /** Describes Tribuo's LibLinear logistic regression, without a file. The cost is the inverse regularization strength. */
+    public static TrainerConfig logisticRegression(int cost) {
+        return new TrainerConfig(
+                Path.of("cost=" + cost),
+                () -> new LibLinearClassificationTrainer(
+                        new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, TOLERANCE));
     }
 
     /**
@@ -61,7 +77,8 @@ public final class TrainerConfig {
         LOGGERS.stream().filter(logger -> logger.getLevel() == null).forEach(logger -> logger.setLevel(Level.OFF));
         ConfigurationManager.addFileFormatFactory(new JsonConfigFactory());
         try (ConfigurationManager manager = open(file)) {
-            return new TrainerConfig(file, findTrainer(file, manager));
+            String component = findTrainer(file, manager);
+            return new TrainerConfig(file, () -> newTrainer(file, component));
         }
     }
 
@@ -118,7 +135,7 @@ public final class TrainerConfig {
     }
 
     @SuppressWarnings("unchecked") // the type of output is erased; a trainer of another type fails in train()
-    private Trainer<Label> newTrainer() {
+    private static Trainer<Label> newTrainer(Path file, String component) {
         try (ConfigurationManager manager = open(file)) {
             return (Trainer<Label>) manager.lookup(component);
         } catch (RuntimeException e) {
@@ -136,7 +153,7 @@ public final class TrainerConfig {
             XGBoostLibrary.require();
         }
         svm.svm_set_print_string_function(progress -> {}); // LibSVM writes to standard output
-        Trainer<Label> trainer = newTrainer();
+        Trainer<Label> trainer = trainers.get();
         try {
             return trainer.train(dataset);
         } catch (RuntimeException e) {

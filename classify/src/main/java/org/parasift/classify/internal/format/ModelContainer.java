@@ -45,8 +45,9 @@ public final class ModelContainer {
                 throw new ModelFormatException("this is a markup model (use --markup-model)");
             }
             if (place < 0 && name.equals(MULTI_LABEL)) {
-                throw new ModelFormatException("this is a multi-label model (use it with predict, evaluate, explain or"
-                        + " inspect, or with MultiLabelClassifier in Java)");
+                throw new ModelFormatException(
+                        "this is a multi-label model (use it with predict, evaluate, compare, explain or"
+                                + " inspect, or with MultiLabelClassifier in Java)");
             }
             if (place <= at) {
                 throw new ModelFormatException("section '" + name + "' "

@@ -37,8 +37,9 @@ public final class MultiLabelModel {
     public static final int HEAD_LENGTH = 16;
 
     private static final int FORMAT_VERSION = 5;
+    private static final int FORMAT_VERSION_WITH_ENCODER = 9;
     private static final List<String> SECTIONS =
-            List.of(ModelContainer.MULTI_LABEL, "VECS", "RECP", "LABL", "IDFS", "CALI", "MANI", "GOLD");
+            List.of(ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "MANI", "GOLD");
 
     private final FeatureExtractor extractor;
     private final Optional<Idf> idf;
@@ -87,7 +88,8 @@ public final class MultiLabelModel {
         this.rule = rule;
         this.calibration = calibration;
         this.manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
-        this.selfCheckTexts = List.copyOf(selfCheckTexts);
+        // An encoder varies slightly by processor, and has a check of its own.
+        this.selfCheckTexts = recipe.encoder().isPresent() ? List.of() : List.copyOf(selfCheckTexts);
     }
 
     public FeatureRecipe recipe() {
@@ -147,7 +149,8 @@ public final class MultiLabelModel {
 
     /** Writes the model in the {@code .psm} format. */
     public void write(OutputStream out) throws IOException {
-        ModelContainer.write(FORMAT_VERSION, this::writeSections, out);
+        int version = recipe().encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION;
+        ModelContainer.write(version, this::writeSections, out);
     }
 
     private void writeSections(ModelWriter file) throws IOException {

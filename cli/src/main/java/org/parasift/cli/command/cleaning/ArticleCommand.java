@@ -22,6 +22,7 @@ import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.command.options.SingleOutputOption.FilesBody;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.folder.StagedFile;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.ArticleOutcomes;
@@ -88,6 +89,7 @@ abstract class ArticleCommand extends BaseCommand {
     /** Reads the models, phrases and ids, and builds the classifier and the cleaner. */
     final void load() throws IOException {
         Model read = model.read(console);
+        EncoderMessages.stateLimit(console, read.recipe());
         coverage = model.templateCoverage();
         pages = markup.read(model, read);
         classifier = pages.applyTo(ParagraphClassifier.of(read));

@@ -21,6 +21,7 @@ import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.explain.ContributionList;
 import org.parasift.cli.internal.explain.LabelExplanations;
 import org.parasift.cli.internal.explain.ParagraphExplanations;
@@ -111,6 +112,7 @@ public final class ExplainCommand extends BaseCommand {
     private Function<Document.Text, String> paragraphExplainer() throws IOException {
         check(labels.isEmpty(), "--label requires a model from train --multi-label");
         Model read = model.read(console);
+        EncoderMessages.stateLimit(console, read.recipe());
         MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
         modelLabels = read.labels();

@@ -9,6 +9,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.run.ColumnScan;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.InputReadings;
@@ -162,6 +163,7 @@ public final class PredictCommand extends BaseCommand {
         out.flush();
         console.tell(notices, 0);
         warnAboutContext(predictor);
+        EncoderMessages.warnIfTruncated(console, predictor.recipe());
         run.sum();
     }
 

@@ -12,6 +12,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
 import org.parasift.features.FeatureFamily;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
@@ -35,6 +36,13 @@ sealed interface TextPredictor {
     boolean isMultiLabel();
 
     Map<String, String> manifest();
+
+    /** Returns the features that the model reads. */
+    default FeatureRecipe recipe() {
+        return this instanceof MultiLabel multi
+                ? multi.classifier().recipe()
+                : ((SingleLabel) this).classifier().model().recipe();
+    }
 
     /** Returns whether the model finds boilerplate, as the built-in one does. */
     default boolean findsBoilerplate() {

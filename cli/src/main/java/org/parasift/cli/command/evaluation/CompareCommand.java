@@ -5,26 +5,33 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.NoModelException;
+import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.comparison.MultiLabelComparison;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
 import org.parasift.train.news.internal.development.ModelPair;
@@ -75,6 +82,20 @@ public final class CompareCommand extends BaseCommand {
             description = "Turn off the topic filter of both models, to compare only how they remove boilerplate.")
     private boolean anyTopic;
 
+    @Option(
+            names = "--encoder",
+            paramLabel = "DIR",
+            description =
+                    "Folder of the models' sentence encoder, if it has moved. Repeat it if they have different ones.")
+    private List<Path> encoders = List.of();
+
+    @Option(
+            names = "--label-separator",
+            paramLabel = "TEXT",
+            converter = OptionValues.Separator.class,
+            description = "Separates the labels in a cell, for multi-label models (default: ;).")
+    private String separator = MultiLabelCorpus.SEPARATOR;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
 
@@ -116,8 +137,41 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private void compareOnData() throws IOException {
-        ModelOption nameA = new ModelOption(a);
-        ModelOption nameB = new ModelOption(b);
+        ModelOption nameA = new ModelOption(a).withoutOpeningEncoder();
+        ModelOption nameB = new ModelOption(b).withoutOpeningEncoder();
+        Optional<MultiLabelClassifier> first = nameA.readMultiLabel(console);
+        Optional<MultiLabelClassifier> second = nameB.readMultiLabel(console);
+        if (first.isPresent() && second.isPresent()) {
+            nameA.openEncoder(first.get().recipe(), encoders);
+            nameB.openEncoder(second.get().recipe(), encoders);
+            compareMultiLabel(first.get(), second.get());
+        } else if (first.isPresent() || second.isPresent()) {
+            (first.isPresent() ? nameB : nameA).read(console); // reports a missing or damaged file
+            throw new NoModelException((first.isPresent() ? nameA : nameB).shown()
+                    + ": this is a multi-label model (compare it with another one)");
+        } else {
+            refuse("--label-separator", "requires models from train --multi-label");
+            compareSingleLabel(nameA, nameB);
+        }
+    }
+
+    private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {
+        MultiLabelCorpus corpus =
+                columns.readMultiLabel(console, Objects.requireNonNull(data), separator, Optional.of(first.manifest()));
+        Corpus texts = corpus.texts();
+        if (corpus.labels().isEmpty()) {
+            throw texts.invalid("no labelled row", "at least one; see --label-column");
+        }
+        EncoderMessages.encode(console, first.recipe(), texts);
+        EncoderMessages.encode(console, second.recipe(), texts);
+        PairedComparison comparison = MultiLabelComparison.of(first, second, corpus, unit.of(texts), seed);
+        ObjectNode figures = comparison.toJson();
+        String unfair = seen(first.manifest(), "A", texts, figures) + seen(second.manifest(), "B", texts, figures);
+        String sentence = conclude(comparison, unfair, figures);
+        json.write(console, text(texts, comparison, Optional.empty(), List.of()) + sentence + "\n", () -> figures);
+    }
+
+    private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
         Model first = read(nameA);
         Model second = read(nameB);
         TreeSet<String> all = new TreeSet<>(first.labels());
@@ -131,6 +185,8 @@ public final class CompareCommand extends BaseCommand {
         }
         corpus.requireLabels(first.labels(), nameA.shown(), OTHER_LABELS);
         corpus.requireLabels(second.labels(), nameB.shown(), OTHER_LABELS);
+        EncoderMessages.encode(console, first.recipe(), corpus);
+        EncoderMessages.encode(console, second.recipe(), corpus);
         ParagraphClassifier one = ParagraphClassifier.of(first);
         ParagraphClassifier two = ParagraphClassifier.of(second);
         TreeSet<String> leaked = new TreeSet<>(Evaluation.leaked(one, corpus));
@@ -146,24 +202,29 @@ public final class CompareCommand extends BaseCommand {
         ObjectNode figures = comparison.toJson();
         story.ifPresent(loss ->
                 figures.putObject("onTopicRecall").put("a", loss.keptBefore()).put("b", loss.keptAfter()));
-        TrainedOn.files(first, corpus).forEach(figures.putArray("trainedOnA")::add);
-        TrainedOn.files(second, corpus).forEach(figures.putArray("trainedOnB")::add);
+        String unfair = seen(first.manifest(), "A", corpus, figures) + seen(second.manifest(), "B", corpus, figures);
         leaked.forEach(figures.putArray("leaked")::add);
-        String unfair = seen(first, "A", corpus) + seen(second, "B", corpus);
         if (known && unfair.isEmpty()) {
             unfair = "every article was used to train one of the models; ";
         }
+        String sentence = conclude(comparison, unfair, figures);
+        List<String> leftOut = known ? List.of() : List.copyOf(leaked);
+        json.write(console, text(corpus, comparison, story, leftOut) + sentence + "\n", () -> figures);
+    }
+
+    /** Returns the conclusion, and corrects that in the JSON if the comparison is unfair. */
+    private static String conclude(PairedComparison comparison, String unfair, ObjectNode figures) {
         String sentence = comparison.sentence("A", "B");
         if (!unfair.isEmpty() && comparison.units().differing() > 0) {
             sentence = "Undecided: " + unfair + "use data that neither was trained on.";
             figures.put("sentence", sentence);
         }
-        List<String> leftOut = known ? List.of() : List.copyOf(leaked);
-        json.write(console, text(corpus, comparison, story, leftOut) + sentence + "\n", () -> figures);
+        return sentence;
     }
 
     private Model read(ModelOption name) throws IOException {
         Model model = name.read(console);
+        name.openEncoder(model.recipe(), encoders);
         return anyTopic ? model.anySubject() : model;
     }
 
@@ -189,8 +250,10 @@ public final class CompareCommand extends BaseCommand {
         return units.all() < comparison.articles() ? ", " + units.all() + " after merging near-duplicates" : "";
     }
 
-    private static String seen(Model model, String name, Corpus corpus) {
-        List<String> files = TrainedOn.files(model, corpus);
+    /** Names the files of the data that a model was trained on, and adds them to the JSON. */
+    private static String seen(Map<String, String> manifest, String name, Corpus corpus, ObjectNode figures) {
+        List<String> files = TrainedOn.files(manifest, corpus);
+        files.forEach(figures.putArray("trainedOn" + name)::add);
         return files.isEmpty() ? "" : name + " was trained on " + String.join(", ", files) + "; ";
     }
 }

@@ -20,6 +20,7 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ScoreTable;
@@ -92,6 +93,7 @@ public final class EvaluateCommand extends BaseCommand {
                 .spelledLike(labels);
         Corpus corpus = UnknownLabels.skip(all, labels, columns.lenient() && !columns.strict(), console);
         model.templateCoverage().check(corpus, console);
+        EncoderMessages.encode(console, classifier.model().recipe(), corpus);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
         Evaluation evaluation = result.evaluation();
@@ -138,6 +140,7 @@ public final class EvaluateCommand extends BaseCommand {
                     + " that the model does not know, such as " + InputException.quote(unknown.get(0))
                     + ", counted as missed");
         }
+        EncoderMessages.encode(console, classifier.recipe(), corpus.texts());
         MultiLabelScores scores = MultiLabelScores.of(classifier, corpus);
         String text = corpus.texts().name() + ": " + Figures.count(scores.texts(), "text") + " scored\n\n"
                 + MultiLabelText.scores(scores, Integer.MAX_VALUE);

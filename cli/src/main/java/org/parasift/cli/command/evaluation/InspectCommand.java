@@ -22,6 +22,7 @@ import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.train.io.JsonWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -57,7 +58,7 @@ public final class InspectCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
-        ModelOption option = new ModelOption(file);
+        ModelOption option = new ModelOption(file).withoutOpeningEncoder();
         Optional<MultiLabelClassifier> multiLabel = option.readMultiLabel(console);
         if (multiLabel.isPresent()) {
             describe(option, multiLabel.get());
@@ -85,6 +86,9 @@ public final class InspectCommand extends BaseCommand {
         fields.put("multiLabel", multiLabel);
         fields.put("recipe", recipe.toString());
         fields.put("manifest", manifest);
+        recipe.encoder()
+                .flatMap(SentenceEncoder::locate)
+                .ifPresent(folder -> fields.put("encoderFolder", folder.toString()));
         console.out().write(JsonWriter.indented(fields));
     }
 

@@ -21,6 +21,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.internal.DropLabels;
+import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.TuningText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.SamplingUnits;
@@ -138,6 +139,7 @@ public final class TuneCommand extends BaseCommand {
         }
         Corpus corpus = columns.readForModel(console, data, old.manifest()).spelledLike(old.labels());
         model.templateCoverage().check(corpus, console);
+        EncoderMessages.encode(console, old.recipe(), corpus);
         Evaluation.Judged judged = Evaluation.judged(ParagraphClassifier.of(old), corpus, Intervals.NONE);
         Evaluation evaluation = RemovalPredictions.withDecisions(judged, old);
         List<Prediction> predictions = Evaluation.forAnyThreshold(old, judged.predictions());

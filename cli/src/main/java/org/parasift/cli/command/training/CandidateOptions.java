@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
+import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.train.Choice;
 import org.parasift.train.DefaultSettings;
 import org.parasift.train.MultiLabelRun;
@@ -19,6 +20,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.encoder.EncoderCandidates;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -54,6 +56,10 @@ final class CandidateOptions {
 
     /** Returns the settings to compare on some data: those that the options name, or else the defaults. */
     List<Choice.Candidate> all(Corpus corpus, Optional<VectorTable> vectors) {
+        Optional<SentenceEncoder> encoder = vectors.flatMap(VectorTable::encoder);
+        if (isDefault() && encoder.isPresent()) {
+            return EncoderCandidates.of(corpus, encoder.get());
+        }
         if (isDefault()) {
             return DefaultSettings.candidates(corpus, vectors);
         }
@@ -62,6 +68,10 @@ final class CandidateOptions {
 
     /** Returns the settings to compare on multi-label data. */
     List<Choice.Candidate> all(MultiLabelCorpus corpus, Optional<VectorTable> vectors) {
+        Optional<SentenceEncoder> encoder = vectors.flatMap(VectorTable::encoder);
+        if (isDefault() && encoder.isPresent()) {
+            return EncoderCandidates.of(corpus, encoder.get());
+        }
         if (isDefault() && vectors.isEmpty()) {
             return MultiLabelRun.defaultCandidates(corpus);
         }
@@ -79,7 +89,8 @@ final class CandidateOptions {
             if (vectors.isPresent() || (named && name.endsWith(Recipes.WITH_VECTORS))) {
                 boolean signed = !(candidate.trainer() instanceof TrainerSpec.NaiveBayes);
                 recipe = Recipes.withVectors(recipe, vectors.orElseGet(VectorTable::builtIn), signed);
-                name += named && !name.endsWith(Recipes.WITH_VECTORS) ? Recipes.WITH_VECTORS : "";
+                String suffix = recipe.encoder().isPresent() ? EncoderCandidates.WITH_ENCODER : Recipes.WITH_VECTORS;
+                name = named ? name.replace(Recipes.WITH_VECTORS, "") + suffix : name;
             }
             all.add(new Choice.Candidate(candidate.trainer(), Optional.of(recipe), name));
         }

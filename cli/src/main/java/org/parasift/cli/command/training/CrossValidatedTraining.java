@@ -60,14 +60,16 @@ record CrossValidatedTraining(
     }
 
     /** Trains a linear model from scratch. */
-    FinishedRun fromScratch(CandidateOptions options, Optional<VectorTable> vectors) throws IOException {
+    FinishedRun fromScratch(CandidateOptions options, Optional<VectorTable> vectors, EncoderTraining encoder)
+            throws IOException {
         List<Choice.Candidate> candidates = options.all(corpus, vectors);
         Optional<Choice> choice = candidates.size() > 1 ? Optional.of(choose(options, candidates)) : Optional.empty();
         TrainRun.Settings best = settings.with(choice.map(Choice::best).orElse(candidates.get(0)));
         TrainRun.Result result = TrainRun.run(
                 corpus, best, choice, labels, new AfterChoice(progress, choice.isPresent() ? candidates.size() : 0));
         String summary = TrainingText.details(
-                result, choice, TrainRun.onUnseenSites(corpus, best, labels), settings.data(), toFile);
+                        result, choice, TrainRun.onUnseenSites(corpus, best, labels), settings.data(), toFile)
+                + encoder.summary(result.model().recipe());
         return new FinishedRun(result, summary, Optional.empty(), learner(result, best), Optional.empty());
     }
 

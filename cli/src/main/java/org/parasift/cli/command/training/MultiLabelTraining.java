@@ -59,6 +59,7 @@ final class MultiLabelTraining {
             Console console,
             MultiLabelCorpus corpus,
             List<Choice.Candidate> candidates,
+            EncoderTraining encoder,
             long seed,
             Path output,
             List<String> reading)
@@ -72,12 +73,13 @@ final class MultiLabelTraining {
                     console,
                     result,
                     corpus,
+                    encoder,
                     TrainingText.nextCommand("predict", result.files().get(0), options));
             return;
         }
         try (TemporaryModel file = TemporaryModel.create()) {
             MultiLabelRun.Result result = train(console, corpus, candidates, seed, file.path());
-            describe(console, result, corpus, "");
+            describe(console, result, corpus, encoder, "");
             console.out().write(Files.readAllBytes(file.path()));
             console.out().flush();
         }
@@ -95,10 +97,13 @@ final class MultiLabelTraining {
         }
     }
 
-    private static void describe(Console console, MultiLabelRun.Result result, MultiLabelCorpus corpus, String next)
+    private static void describe(
+            Console console, MultiLabelRun.Result result, MultiLabelCorpus corpus, EncoderTraining encoder, String next)
             throws IOException {
         boolean toFile = !next.isEmpty();
+        String details = MultiLabelText.details(result, corpus, toFile)
+                + encoder.summary(result.classifier().recipe());
         new Headline(Headline.scores(result.chosen().scores()), result.warnings(), next)
-                .print(console, MultiLabelText.details(result, corpus, toFile) + next, !toFile);
+                .print(console, details + next, !toFile);
     }
 }

@@ -16,6 +16,7 @@ import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
+import org.parasift.features.VectorTable;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
@@ -61,8 +62,15 @@ import picocli.CommandLine.Parameters;
                   parasift train --shipped DIR --settings experiment.properties --cache cache/ -o experiment.psm""")
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
-    private static final List<String> SCRATCH_OPTIONS =
-            List.of("--trainer", "--trainer-config", "--recipe", "--vectors", "--compact", "--preset", "--shipped");
+    private static final List<String> SCRATCH_OPTIONS = List.of(
+            "--trainer",
+            "--trainer-config",
+            "--recipe",
+            "--vectors",
+            "--encoder",
+            "--compact",
+            "--preset",
+            "--shipped");
 
     /** Options that apply only to fine-tuning. */
     private static final List<String> BASE_OPTIONS =
@@ -109,6 +117,9 @@ public final class TrainCommand extends BaseCommand {
 
     @Mixin
     private final VectorsOption vectors = new VectorsOption();
+
+    @Mixin
+    private final EncoderTraining encoder = new EncoderTraining();
 
     @Option(
             names = "--compact",
@@ -194,6 +205,7 @@ public final class TrainCommand extends BaseCommand {
         boolean modelOut = OptionValues.isDash(output);
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
+        openEncoder();
         if (multiLabel.isSelected()) {
             trainMultiLabel();
             return;
@@ -217,6 +229,19 @@ public final class TrainCommand extends BaseCommand {
         } else {
             train(from, to);
         }
+    }
+
+    private void openEncoder() {
+        if (base.encoder().isEmpty()) {
+            refuse("--encoder-prefix", "requires --encoder");
+            return;
+        }
+        EncoderTraining.CONFLICTS.forEach(option -> refuse(option, "cannot be combined with --encoder"));
+        encoder.open(base.encoder().get());
+    }
+
+    private Optional<VectorTable> vectors(Corpus corpus) throws IOException {
+        return base.encoder().isPresent() ? encoder.encode(console, corpus) : vectors.read(console, corpus.articles());
     }
 
     private void trainNews(NewsTraining training) throws IOException {
@@ -253,7 +278,8 @@ public final class TrainCommand extends BaseCommand {
         multiLabel.run(
                 console,
                 corpus,
-                candidates.all(corpus, vectors.read(console, corpus.texts().articles())),
+                candidates.all(corpus, vectors(corpus.texts())),
+                encoder,
                 seed,
                 output("parasift.psm"),
                 columns.forFilesLike(Objects.requireNonNull(data), false));
@@ -263,6 +289,7 @@ public final class TrainCommand extends BaseCommand {
         String conflict = "a model saved in Tribuo's format does not support ";
         check(candidates.all().size() == 1, conflict + "comparing several trainers or recipes in one run");
         check(given(List.of("--drop-label")).isEmpty(), conflict + "--drop-label");
+        check(base.encoder().isEmpty(), conflict + "--encoder");
         check(compact == 0, conflict + "--compact");
         check(!report.isWanted(), conflict + "--report");
         check(!OptionValues.isDash(output), conflict + "-o -");
@@ -315,9 +342,11 @@ public final class TrainCommand extends BaseCommand {
             settings = settings(from, to); // after reading, which may choose the columns
             CrossValidatedTraining training =
                     new CrossValidatedTraining(corpus, settings, labelOptions(corpus), progress, toFile);
+            Optional<VectorTable> table = vectors(corpus);
+            bar.restart(); // the time of encoding says nothing about the time that is left
             run = fineTunes(corpus)
                     ? training.fineTune(console, base)
-                    : training.fromScratch(candidates, vectors.read(console, corpus.articles()));
+                    : training.fromScratch(candidates, table, encoder);
         }
         List<String> reading =
                 columns.forFilesLike(settings.data(), !run.result().corpus().plain());
@@ -348,6 +377,10 @@ public final class TrainCommand extends BaseCommand {
             throw corpus.invalid(
                     (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
                     "the labels on-topic and spam, which " + tuning.get() + " requires");
+        }
+        if (base.encoder().isPresent() && !fromScratch && FineTuneRun.supports(corpus)) {
+            console.complain(
+                    "--encoder trains from scratch; to clean articles, omit it, which fine-tunes the built-in model");
         }
         return scratchOption().isEmpty() && FineTuneRun.supports(corpus);
     }

@@ -1,0 +1,61 @@
+package org.parasift.cli.command.training;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.internal.encoder.EncoderMessages;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.ProgressBar;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.VectorTable;
+import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.train.corpus.Corpus;
+import picocli.CommandLine.Option;
+
+/** The part of {@code train} that opens a sentence encoder, encodes the texts and describes the result. */
+final class EncoderTraining {
+    /** The options of {@code train} that cannot be combined with an encoder. */
+    static final List<String> CONFLICTS = List.of("--vectors", "--preset", "--shipped");
+
+    @Option(
+            names = "--encoder-prefix",
+            paramLabel = "TEXT",
+            description =
+                    "Put this before every text for the encoder, such as 'query: ' for e5. The model remembers it.")
+    private String prefix = "";
+
+    private @Nullable SentenceEncoder encoder;
+
+    /** Opens the encoder. This precedes reading the data, so that a wrong folder is reported at once. */
+    void open(Path folder) {
+        encoder = SentenceEncoder.forTraining(folder, prefix);
+    }
+
+    /** Encodes the texts and returns their vectors, if an encoder is open. */
+    Optional<VectorTable> encode(Console console, Corpus corpus) {
+        if (encoder == null) {
+            return Optional.empty();
+        }
+        try (ProgressBar bar = new ProgressBar(console, false)) {
+            bar.step(0, "encoding " + Figures.count(corpus.counted().size(), "text"));
+            encoder.fit(EncoderMessages.texts(corpus), EncoderMessages.progress(bar));
+        }
+        return Optional.of(VectorTable.ofEncoder(encoder));
+    }
+
+    /** Returns the summary's lines about the encoder, given the recipe of the saved model; nothing if none is open. */
+    String summary(FeatureRecipe saved) {
+        if (encoder == null) {
+            return "";
+        }
+        return "encoder   " + encoder.reference().name() + " ("
+                + encoder.reference().graph() + "): " + encoder.dimensions() + " dimensions, "
+                + encoder.folder().pooling() + " pooling\n"
+                + "          " + EncoderMessages.truncation(encoder) + "\n"
+                + (saved.encoder().isPresent()
+                        ? "          The model needs this encoder; if you move the model, put the folder next to it.\n"
+                        : "          A model without the encoder scored best, so the saved model does not need it.\n");
+    }
+}

@@ -1,0 +1,35 @@
+package org.parasift.encoder.internal;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.encoder.EncoderException;
+
+/** Words the errors about an encoder's files. */
+final class Failures {
+    private static final String EXAMPLE =
+            "hf download Xenova/all-MiniLM-L6-v2 --include '*.json' --include onnx/model.onnx --local-dir all-MiniLM-L6-v2";
+
+    private Failures() {}
+
+    static EncoderException incomplete(Path folder, String problem) {
+        return new EncoderException(
+                folder + ": " + problem,
+                "expected a folder with tokenizer.json and an ONNX file; download one with a command such as: "
+                        + EXAMPLE);
+    }
+
+    static EncoderException damaged(Path file, String problem, @Nullable Throwable cause) {
+        return new EncoderException(
+                file + " is damaged or in an unknown format: " + firstLine(problem), "download it again", cause);
+    }
+
+    static EncoderException unsupported(Path file, String problem) {
+        return new EncoderException(
+                file + " is not supported: " + firstLine(problem),
+                "use another sentence encoder, such as Xenova/all-MiniLM-L6-v2");
+    }
+
+    private static String firstLine(String text) {
+        return text.lines().findFirst().orElse("");
+    }
+}

@@ -1,0 +1,89 @@
+package org.parasift.features.internal.encoder;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the folder of a model's encoder. Only the hash decides whether a folder is the right one. */
+final class EncoderSearch {
+    private static final String NAME_IT =
+            "name its folder with --encoder DIR, or as the second argument of load in Java and Python";
+
+    /** Longer endings of the stored path are not tried. */
+    private static final int MAX_DEPTH = 8;
+
+    private EncoderSearch() {}
+
+    /**
+     * Lists the folders where the encoder may be. Each ending of its stored path is tried in the model's folder and in those above
+     * it, which finds an encoder that has moved together with the model. The stored path and the working directory follow.
+     */
+    static List<Path> likelyFolders(EncoderReference encoder, @Nullable Path model) {
+        List<String> names = Stream.of(encoder.folder().split("[/\\\\]", -1))
+                .filter(name -> !name.isEmpty())
+                .toList();
+        List<String> endings = IntStream.rangeClosed(1, Math.min(MAX_DEPTH, names.size()))
+                .mapToObj(depth -> String.join("/", names.subList(names.size() - depth, names.size())))
+                .toList();
+        List<File> folders = new ArrayList<>();
+        if (model != null) {
+            for (File base = new File(model.toAbsolutePath().normalize().toString()).getParentFile();
+                    base != null;
+                    base = base.getParentFile()) {
+                for (String ending : endings) {
+                    folders.add(new File(base, ending));
+                }
+            }
+        }
+        // Only a local path is followed. Windows would contact the server of one like //server/share.
+        if (encoder.folder().matches("([A-Za-z]:)?/[^/\\\\?].*")) {
+            folders.add(new File(encoder.folder()));
+        }
+        endings.forEach(ending -> folders.add(new File(ending).getAbsoluteFile()));
+        return folders.stream()
+                .distinct()
+                .filter(File::isDirectory)
+                .map(File::toPath)
+                .toList();
+    }
+
+    /** Returns the first of the folders that holds the encoder. Otherwise, reports what is wrong with the first of them. */
+    static EncoderRuntime.Folder find(EncoderReference encoder, List<Path> folders, EncoderRuntime runtime) {
+        List<EncoderException> failures = new ArrayList<>();
+        for (Path folder : folders) {
+            try {
+                EncoderRuntime.Folder found = runtime.read(folder, Optional.of(encoder.graph()));
+                if (found.hash().equals(encoder.hash())) {
+                    return found;
+                }
+                failures.add(different(encoder, found));
+            } catch (EncoderException e) {
+                failures.add(e);
+            }
+        }
+        throw failures.isEmpty() ? missing(encoder) : failures.get(0);
+    }
+
+    private static EncoderException different(EncoderReference encoder, EncoderRuntime.Folder found) {
+        return new EncoderException(
+                found.path() + " is a different or damaged encoder: its hash is "
+                        + EncoderReference.shortened(found.hash()) + ", but the model was trained with "
+                        + described(encoder),
+                "download that encoder again, or " + NAME_IT + "; or train again with this one");
+    }
+
+    private static EncoderException missing(EncoderReference encoder) {
+        return new EncoderException(
+                "the model's encoder " + described(encoder) + ", is no longer in " + encoder.folder(),
+                "put it next to the model file, or " + NAME_IT);
+    }
+
+    private static String described(EncoderReference encoder) {
+        return encoder.name() + ", file " + encoder.graph() + ", hash " + EncoderReference.shortened(encoder.hash());
+    }
+}
