@@ -71,10 +71,10 @@ record DocCommand(Path page, int line, String text, List<String> shown) {
         return text;
     }
 
-    /** Whether it builds, measures, or needs Apache Spark or the data of the built-in model. */
+    /** Whether it builds, measures, or needs Apache Spark, a sentence encoder or the data of the built-in model. */
     boolean isSlow() {
         return text.matches(
-                "(\\./mvnw|git|java|for|spark-submit|\\S+\\.sh) .*|.*(parasift (bench|spark) |\\bDIR\\b).*");
+                "(\\./mvnw|git|java|for|spark-submit|\\S+\\.sh) .*|.*(parasift (bench|spark) |\\bDIR\\b|-encoder\\b).*");
     }
 
     /** Whether the output shown has figures that change with the built-in model. */

@@ -1,6 +1,7 @@
 package org.parasift.cli.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +58,8 @@ class SlowDocCommands {
             "./parasift bench language-id --data DIR",
             "./parasift bench topic --data DIR");
 
+    private static final @Nullable String ENCODER = System.getenv("PARASIFT_TEST_ENCODER");
+
     @TempDir
     static Path folder;
 
@@ -70,6 +74,9 @@ class SlowDocCommands {
                         .waitFor())
                 .isZero();
         DocFiles.fill(copy());
+        if (ENCODER != null) {
+            Files.createSymbolicLink(copy().resolve("all-MiniLM-L6-v2"), Path.of(ENCODER));
+        }
         DocFiles.data(Files.createDirectory(copy().resolve("DIR")));
         BuiltInTrainingFiles.labels(copy().resolve("train/labels")); // the real labels name articles that DIR lacks
         SiteFiles.write(copy().resolve("DIR"), copy().resolve("train/labels"));
@@ -92,6 +99,7 @@ class SlowDocCommands {
     @ParameterizedTest
     @MethodSource
     void aCommandSucceeds(String command) throws Exception {
+        assumeTrue(ENCODER != null || !command.contains("-encoder"), "needs PARASIFT_TEST_ENCODER");
         run(command);
     }
 

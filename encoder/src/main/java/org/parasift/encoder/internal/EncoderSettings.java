@@ -8,9 +8,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +42,7 @@ record EncoderSettings(Pooling pooling, int maxTokens, boolean lowerCase, List<S
     private static final ObjectMapper JSON = new ObjectMapper();
 
     static EncoderSettings read(Path folder) throws IOException {
+        requireCharacterMaps(folder.resolve(TOKENIZER));
         String poolingFolder = "1_Pooling";
         boolean declaresPooling = false;
         List<String> further = new ArrayList<>();
@@ -64,6 +71,21 @@ record EncoderSettings(Pooling pooling, int maxTokens, boolean lowerCase, List<S
     /** Returns the settings as the encoder's hash includes them. Stored models depend on this text. */
     String hashedText() {
         return pooling + " " + maxTokens + " " + lowerCase + String.join(" ", furtherModules);
+    }
+
+    /** Checks the character map of a SentencePiece tokenizer. If that is invalid, the native library aborts the process. */
+    private static void requireCharacterMaps(Path file) throws IOException {
+        for (JsonNode text : field(file, "normalizer").findValues("precompiled_charsmap")) {
+            try {
+                // The size of a trie, the trie, and then the replacements in UTF-8.
+                ByteBuffer map = ByteBuffer.wrap(Base64.getDecoder().decode(text.asText("")))
+                        .order(ByteOrder.LITTLE_ENDIAN);
+                int trieSize = map.getInt();
+                StandardCharsets.UTF_8.newDecoder().decode(map.position(Integer.BYTES + trieSize));
+            } catch (IllegalArgumentException | BufferUnderflowException | CharacterCodingException e) {
+                throw Failures.damaged(file, "invalid precompiled_charsmap", e);
+            }
+        }
     }
 
     private static Pooling readPooling(Path file) throws IOException {
@@ -100,7 +122,7 @@ record EncoderSettings(Pooling pooling, int maxTokens, boolean lowerCase, List<S
                 positive(config.path("max_position_embeddings")).map(all -> all - reserved);
         int declared = Stream.of(
                         sentence.path("max_seq_length"),
-                        truncation(folder.resolve(TOKENIZER)).path("max_length"),
+                        field(folder.resolve(TOKENIZER), "truncation").path("max_length"),
                         json(folder.resolve("tokenizer_config.json")).path("model_max_length"))
                 .flatMap(value -> positive(value).stream())
                 .findFirst()
@@ -118,11 +140,11 @@ record EncoderSettings(Pooling pooling, int maxTokens, boolean lowerCase, List<S
     }
 
     /** Reads one field of the tokenizer, whose vocabulary would take up to 100 MB as a tree. */
-    private static JsonNode truncation(Path file) throws IOException {
+    private static JsonNode field(Path file, String wanted) throws IOException {
         try (JsonParser parser = JSON.createParser(Files.newInputStream(file))) {
             parser.nextToken();
             for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-                if (parser.nextToken() == JsonToken.START_OBJECT && name.equals("truncation")) {
+                if (parser.nextToken() == JsonToken.START_OBJECT && name.equals(wanted)) {
                     return parser.readValueAsTree();
                 }
                 parser.skipChildren();

@@ -8,7 +8,9 @@ import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtLoggingLevel;
 import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.TensorInfo;
+import java.io.IOException;
 import java.nio.FloatBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -51,7 +53,10 @@ final class OnnxEncoder implements EncoderRuntime.Encoder {
 
             options.setIntraOpNumThreads(1);
             options.setSessionLogLevel(OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL); // errors are also thrown
-            session = environment.createSession(file.toString(), options);
+            // The runtime cannot open a path with an emoji or another supplementary character.
+            session = file.toString().codePoints().allMatch(Character::isBmpCodePoint)
+                    ? environment.createSession(file.toString(), options)
+                    : environment.createSession(Files.readAllBytes(file), options);
             try {
                 inputs = session.getInputInfo();
                 output = selectOutput(session, file, settings);
@@ -59,7 +64,7 @@ final class OnnxEncoder implements EncoderRuntime.Encoder {
                 session.close();
                 throw e;
             }
-        } catch (OrtException e) {
+        } catch (OrtException | IOException e) {
             throw Failures.damaged(file, String.valueOf(e.getMessage()), e);
         }
     }

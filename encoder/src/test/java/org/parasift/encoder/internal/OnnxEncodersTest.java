@@ -84,6 +84,7 @@ class OnnxEncodersTest {
         onnx/model.onnx           | version https://git-lfs.github.com/spec/v1      | git lfs pull
         tokenizer.json            | {"version":                                     | tokenizer.json is damaged
         tokenizer.json            | {}                                              | tokenizer.json is damaged
+        tokenizer.json            | {"normalizer": {"precompiled_charsmap": null}}  | invalid precompiled_charsmap
         config.json               | ''                                              | config.json is damaged
         1_Pooling/config.json     | {"pooling_mode": ["cls", "max"]}                | the pooling modes [cls, max]
         modules.json              | [{"type": "models.Dense"}]                      | lacks the layers [Dense]
@@ -111,6 +112,14 @@ class OnnxEncodersTest {
     void aMissingFileGetsTheDownloadCommand(String file) throws IOException {
         Files.delete(folder.resolve(file));
         assertRefused("hf download");
+    }
+
+    @Test
+    void aTokenizerWithoutItsUnknownTokenIsReported() throws IOException {
+        write(
+                "tokenizer.json",
+                Files.readString(folder.resolve("tokenizer.json")).replace("\"[UNK]\": 0", "\"other\": 0"));
+        assertThatThrownBy(() -> encode("unknown")).hasMessageContaining("tokenizer.json is damaged");
     }
 
     @Test

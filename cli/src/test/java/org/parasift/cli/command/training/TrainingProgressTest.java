@@ -42,7 +42,7 @@ class TrainingProgressTest {
 
         new CrossValidatedTraining(
                         CorpusReader.readCsv(data, CsvColumns.USUAL), settings, LabelOptions.DEFAULT, progress, true)
-                .fromScratch(new CandidateOptions(), Optional.empty());
+                .fromScratch(new CandidateOptions(), Optional.empty(), new EncoderTraining());
 
         assertThat(steps.keySet()).anyMatch(step -> step.startsWith("trying 2 "));
         assertThat(List.copyOf(steps.values())).isSorted().endsWith(1.0);
