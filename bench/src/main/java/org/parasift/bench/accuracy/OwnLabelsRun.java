@@ -1,6 +1,8 @@
 package org.parasift.bench.accuracy;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -134,9 +136,10 @@ final class OwnLabelsRun {
     }
 
     private static double milliseconds(List<String> texts, Consumer<String> work) {
-        long start = System.nanoTime();
+        ThreadMXBean clock = ManagementFactory.getThreadMXBean();
+        long start = clock.getCurrentThreadCpuTime();
         texts.forEach(work);
-        return (System.nanoTime() - start) / 1e6 / texts.size();
+        return (clock.getCurrentThreadCpuTime() - start) / 1e6 / texts.size();
     }
 
     private Table means() {
@@ -179,7 +182,7 @@ final class OwnLabelsRun {
         rows.add(timeRow(TableValue.strong("Mean"), times.values()));
         return new Table(
                 "Time per text",
-                "One thread, on the first " + TIMED_TEXTS
+                "CPU time of one thread, on the first " + TIMED_TEXTS
                         + " test rows. A model with the encoder takes about the sum of both times.",
                 "Set | Default model (ms) | Encoding (ms)",
                 rows);
