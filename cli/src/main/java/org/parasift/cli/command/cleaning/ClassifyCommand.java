@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.LineRun;
 import org.parasift.cli.output.OutputFiles;
@@ -79,6 +80,7 @@ public final class ClassifyCommand extends ArticleCommand {
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         if (multiLabel.isPresent()) {
             classifyMultiLabel(multiLabel.get());
+            EncoderMessages.warnIfTruncated(console, multiLabel.get().recipe());
             return;
         }
         load();

@@ -95,6 +95,7 @@ public final class ExplainCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
+        multiLabel.ifPresent(classifier -> EncoderMessages.stateLimit(console, classifier.recipe()));
         Function<Document.Text, String> explainer =
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
         TemplateCoverage coverage = model.templateCoverage();

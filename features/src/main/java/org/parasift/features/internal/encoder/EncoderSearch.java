@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the folder of a model's encoder. Only the hash decides whether a folder is the right one. */
 final class EncoderSearch {
     private static final String NAME_IT =
-            "name its folder with --encoder DIR, or as the second argument of load in Java and Python";
+            "name its folder with --encoder DIR; in Java and Python, pass the folder to load";
 
     /** Longer endings of the stored path are not tried. */
     private static final int MAX_DEPTH = 8;
@@ -74,7 +74,7 @@ final class EncoderSearch {
                 found.path() + " is a different or damaged encoder: its hash is "
                         + EncoderReference.shortened(found.hash()) + ", but the model was trained with "
                         + described(encoder),
-                "download that encoder again, or " + NAME_IT + "; or train again with this one");
+                "download that encoder again, or " + NAME_IT);
     }
 
     private static EncoderException missing(EncoderReference encoder) {

@@ -1,0 +1,28 @@
+package org.parasift.spark;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.parasift.classify.Link;
+import org.parasift.classify.Model;
+import org.parasift.features.FeatureFamily;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.VectorTable;
+import org.parasift.features.Weighting;
+import org.parasift.features.internal.encoder.EncoderReference;
+import org.parasift.features.internal.encoder.SentenceEncoder;
+
+class EncoderModelTest {
+    @Test
+    void aModelWithASentenceEncoderIsNotSentToExecutors() {
+        EncoderReference reference =
+                new EncoderReference("/tiny", "model.onnx", "0".repeat(64), "", new float[] {1}, new float[1]);
+        FeatureFamily vectors = new FeatureFamily.Vectors(VectorTable.ofEncoder(new SentenceEncoder(reference)));
+        FeatureRecipe recipe = new FeatureRecipe(Set.of(), List.of(vectors), Weighting.BINARY);
+        Model model = Model.linear(recipe, List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
+        assertThatThrownBy(() -> SharedModel.bytes(model))
+                .hasMessageContaining("Spark cannot run a model with a sentence encoder");
+    }
+}
