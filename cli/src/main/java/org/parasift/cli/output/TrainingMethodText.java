@@ -35,7 +35,7 @@ final class TrainingMethodText {
         String implementation = manifest.getOrDefault("provenance.trainer", "");
         String name = manifest.getOrDefault("trainer", "unknown");
         if (implementation.equals(SolverTrainer.class.getName())) {
-            return name + ": Parasift's own solver, not Tribuo's";
+            return name + ": Parasift's own solver, run through Tribuo's Trainer interface";
         }
         return name + (implementation.startsWith("org.tribuo.") ? ": Tribuo's trainer" : "");
     }

@@ -59,7 +59,9 @@ class OwnLabelsTest {
     @Test
     void defaultRunFindsARareLabel() throws IOException {
         assertThat(train(rareLabel()).out())
-                .contains("threshold chosen for macro F1: the label 1 applies from", "Parasift's own solver")
+                .contains(
+                        "threshold chosen for macro F1: the label 1 applies from",
+                        "Parasift's own solver, run through Tribuo's Trainer interface")
                 .doesNotContain("misses most");
 
         String row = "text\npolice q7\n";
