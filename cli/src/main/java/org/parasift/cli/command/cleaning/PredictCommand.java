@@ -133,6 +133,9 @@ public final class PredictCommand extends BaseCommand {
         RecordOutput out = files == null ? console.out() : files.out(0);
         JsonArray array = new JsonArray(to == PredictedRows.Form.JSON, files != null && files.isContinued(0));
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
+        if (predictor.recipe().encoder().isPresent()) {
+            run.expectSlowRecords();
+        }
         exitCode = run.run(document -> record(document, predictor, rows), new DocumentRun.Sink<Supplier<String>>() {
             @Override
             public void write(Document document, Supplier<String> record) throws IOException {

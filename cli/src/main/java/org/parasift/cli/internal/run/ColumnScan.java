@@ -18,11 +18,16 @@ public final class ColumnScan {
 
     private ColumnScan() {}
 
+    /** Returns whether the inputs can be read in advance, which a pipe cannot. */
+    static boolean isRereadable(List<String> names) {
+        Predicate<Path> stored = path -> Files.isRegularFile(path) || Files.isDirectory(path);
+        return !names.contains("-") && names.stream().map(Path::of).allMatch(stored);
+    }
+
     /** Reads the input once in advance. Does nothing for a pipe, or for one file whose records all have the same columns. */
     public static void run(InputReadings readings, InputOptions input, Consumer<Document> expect) throws IOException {
         List<String> names = input.names();
-        Predicate<Path> rereadable = path -> Files.isRegularFile(path) || Files.isDirectory(path);
-        if (names.contains("-") || !names.stream().map(Path::of).allMatch(rereadable)) {
+        if (!isRereadable(names)) {
             return;
         }
         boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));

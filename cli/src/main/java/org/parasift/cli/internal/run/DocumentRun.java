@@ -67,6 +67,7 @@ public final class DocumentRun {
     private final Set<String> rescued = new HashSet<>();
     private InputReadings readings;
     private Consumer<Document.Text> observer = text -> {};
+    private Workload workload = Workload.FAST;
     private long before;
     private long records;
     private long failed;
@@ -114,6 +115,12 @@ public final class DocumentRun {
         return this;
     }
 
+    /** Prepares for records that take far longer to process than to read. This reads files once in advance. */
+    public void expectSlowRecords() {
+        workload = Workload.slow(InputReadings.streaming(console, input), input);
+        progress.restart();
+    }
+
     /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
     public <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
         try (progress;
@@ -125,7 +132,7 @@ public final class DocumentRun {
             skip(documents, sink);
             while (documents.hasNext()) {
                 Document document = documents.next();
-                tasks.submit(size(document), () -> done(document, work));
+                tasks.submit(Math.max(size(document), workload.minSize()), () -> done(document, work));
             }
             tasks.finish();
             sink.end(reader);
@@ -265,7 +272,8 @@ public final class DocumentRun {
             files.done(records, failed, hasExport ? landmark + EXPORT_FORM : landmark);
         }
         if (progress.isDue()) {
-            progress.show(documents.share(), () -> console.counts() + ", " + progress.rate(records - before));
+            double share = workload.share(records, before, documents.share());
+            progress.show(share, () -> console.counts() + ", " + progress.rate(records - before));
         }
     }
 
