@@ -96,7 +96,7 @@ class EncoderCommandsTest {
 
         Path renamed = Files.move(moved.resolve("encoders/tiny"), folder.resolve("renamed"));
         assertThat(predict().refusal(3))
-                .contains("encoder tiny", "is no longer in", "--encoder DIR")
+                .contains("encoder tiny", "was not found in", "--encoder DIR")
                 .hasLineCount(1);
         assertThat(run("", "inspect", model).output()).contains("encoder = tiny", "encoder.sha256 = ");
         assertThat(predict("--encoder", renamed).output()).isEqualTo("1\n2\n3\n");

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 /**
  * What a model file stores about its sentence encoder.
  *
- * @param folder the absolute path of the encoder at training time, with forward slashes
+ * @param folder the path of the encoder as it was given for training, with forward slashes
  * @param graph the path of the ONNX file within the folder
  * @param hash see {@link EncoderRuntime.Folder#hash}
  * @param prefix is put before every text

@@ -14,10 +14,22 @@ final class EncoderSearch {
     private static final String NAME_IT =
             "name its folder with --encoder DIR; in Java and Python, pass the folder to load";
 
-    /** Longer endings of the stored path are not tried. */
+    /** Longer endings of the stored path are not tried, except for the whole path. */
     private static final int MAX_DEPTH = 8;
 
     private EncoderSearch() {}
+
+    /**
+     * Returns the path that a model stores. A relative one stays relative, so that the model's bytes do not depend on the working
+     * directory. It ends with the folder's name, even if it was given as a dot.
+     */
+    static String storedPath(Path folder) {
+        Path absolute = folder.toAbsolutePath().normalize();
+        Path name = absolute.getFileName();
+        Path named =
+                name == null ? absolute : folder.resolve("..").resolve(name).normalize();
+        return named.toString().replace(File.separatorChar, '/');
+    }
 
     /**
      * Lists the folders where the encoder may be. Each ending of its stored path is tried in the model's folder and in those above
@@ -27,7 +39,8 @@ final class EncoderSearch {
         List<String> names = Stream.of(encoder.folder().split("[/\\\\]", -1))
                 .filter(name -> !name.isEmpty())
                 .toList();
-        List<String> endings = IntStream.rangeClosed(1, Math.min(MAX_DEPTH, names.size()))
+        List<String> endings = IntStream.rangeClosed(1, names.size())
+                .filter(depth -> depth <= MAX_DEPTH || depth == names.size())
                 .mapToObj(depth -> String.join("/", names.subList(names.size() - depth, names.size())))
                 .toList();
         List<File> folders = new ArrayList<>();
@@ -79,7 +92,7 @@ final class EncoderSearch {
 
     private static EncoderException missing(EncoderReference encoder) {
         return new EncoderException(
-                "the model's encoder " + described(encoder) + ", is no longer in " + encoder.folder(),
+                "the model's encoder " + described(encoder) + ", was not found in " + encoder.folder(),
                 "put it next to the model file, or " + NAME_IT);
     }
 

@@ -1,6 +1,5 @@
 package org.parasift.features.internal.encoder;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +52,7 @@ public final class SentenceEncoder {
         EncoderRuntime.Folder folder = EncoderModule.runtime().read(path, Optional.empty());
         Opened opened = new Opened(folder, folder.load());
         float[] probe = opened.encoder().encode(PROBE).vector();
-        String location = path.toAbsolutePath().normalize().toString().replace(File.separatorChar, '/');
+        String location = EncoderSearch.storedPath(path);
         SentenceEncoder encoder = new SentenceEncoder(
                 new EncoderReference(location, folder.graph(), folder.hash(), prefix, probe, new float[probe.length]));
         encoder.opened = opened;
