@@ -111,7 +111,8 @@ public final class Subwords {
     public void split(ArticleEntries article, WordEntries.Field field, int from, int to, Sink sink) {
         Tokens tokens = article.text().tokens();
         WordEntries words = article.table();
-        words.use(field, this);
+        // Several passes split by one table, and would otherwise discard each other's cached rows.
+        words.use(field, splitsWords ? table : this);
         for (int t = from, next; t < to; t = next) {
             next = t + 1;
             if (isWord(tokens.kind(t))) {
