@@ -15,6 +15,7 @@ module org.parasift.classify {
     exports org.parasift.classify.internal.multilabel;
     exports org.parasift.classify.internal.network;
     exports org.parasift.classify.internal.segmenter;
+    exports org.parasift.classify.internal.settings;
     exports org.parasift.classify.internal.template;
     exports org.parasift.classify.internal.text;
     exports org.parasift.classify.internal.topic;

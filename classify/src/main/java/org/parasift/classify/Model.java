@@ -18,6 +18,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
@@ -329,8 +330,7 @@ public final class Model {
     public Model withTopicModel(TopicModel model) {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.remove("subject", "any");
-        return rescored(parts.withTopic(new TopicFilter(model, true)).withoutSingleTopic())
-                .withManifest(manifest);
+        return rescored(parts.withTopicModel(model)).withManifest(manifest);
     }
 
     /**
@@ -694,12 +694,12 @@ public final class Model {
 
     /** {@return a model without the pass that removes advertisements and paragraphs on another topic than their article} */
     public Model keepUnrelated() {
-        return removesUnrelated() ? withUnrelated(null) : this;
+        return removesUnrelated() ? new Model(parts.keepingUnrelated(), metadata) : this;
     }
 
     /** {@return whether the model has the pass that {@link #keepUnrelated} switches off} */
     public boolean removesUnrelated() {
-        return parts.unrelated() != null;
+        return parts.unrelated() != null && passSettings().removesUnrelated();
     }
 
     /**
@@ -740,6 +740,14 @@ public final class Model {
 
     Model withUnrelated(@Nullable UnrelatedModel other) {
         return new Model(parts.withUnrelated(other), metadata);
+    }
+
+    PassSettings passSettings() {
+        return parts.passSettings();
+    }
+
+    Model withPassSettings(PassSettings other) {
+        return new Model(parts.withPassSettings(other), metadata);
     }
 
     LabelRules labelRules() {

@@ -14,6 +14,8 @@ import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.settings.PassSetting;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
@@ -35,6 +37,7 @@ import org.parasift.features.Knowledge;
  * @param unrelated null if advertisements and unrelated paragraphs are left to the scorer
  * @param singleTexts null unless the model was fine-tuned on texts without an article
  * @param pageTuning null unless fine-tuning also corrects the markup model
+ * @param passSettings the hand-set numbers of the passes after a network
  */
 record ModelParts(
         FeatureRecipe recipe,
@@ -51,7 +54,8 @@ record ModelParts(
         @Nullable SegmentModel segments,
         @Nullable UnrelatedModel unrelated,
         @Nullable SingleTextModel singleTexts,
-        @Nullable PageTuning pageTuning) {
+        @Nullable PageTuning pageTuning,
+        PassSettings passSettings) {
     ModelParts {
         Generation generation = generation(link, scorer);
         if (otherLanguages != null && !generation.hasLayout() && !generation.isNetwork()) {
@@ -84,6 +88,9 @@ record ModelParts(
         }
         if (pageTuning != null && !isNetwork) {
             throw new IllegalArgumentException("fine-tuning for web pages requires a network");
+        }
+        if (!passSettings.isDefault() && !isNetwork) {
+            throw new IllegalArgumentException("settings for the passes require a network");
         }
         labels = List.copyOf(labels);
         if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
@@ -132,7 +139,8 @@ record ModelParts(
                 null,
                 null,
                 null,
-                null);
+                null,
+                PassSettings.DEFAULT);
     }
 
     Generation generation() {
@@ -239,6 +247,25 @@ record ModelParts(
         return changed(copy -> copy.pageTuning = other);
     }
 
+    ModelParts withPassSettings(PassSettings other) {
+        return changed(copy -> copy.passSettings = other);
+    }
+
+    /** Switches the pass for unrelated paragraphs off. Its weights stay if they keep the topic filter from reading spam. */
+    ModelParts keepingUnrelated() {
+        return passSettings.rereadsTopic()
+                ? withPassSettings(passSettings.with(PassSetting.REMOVES_UNRELATED, 0))
+                : withUnrelated(null);
+    }
+
+    /** Enables another topic model, and discards what depends on the present one. */
+    ModelParts withTopicModel(TopicModel other) {
+        boolean isSameTopic = topic == null || topic.model().name().equals(other.name());
+        return withTopic(new TopicFilter(other, true))
+                .withoutSingleTopic()
+                .withPassSettings(passSettings.forTopicModel(isSameTopic));
+    }
+
     /** Leaves the topic of single paragraphs to the topic filter alone. */
     ModelParts withoutSingleTopic() {
         return unrelated == null ? this : withUnrelated(unrelated.withoutSingleTopic());
@@ -262,7 +289,8 @@ record ModelParts(
                 copy.segments,
                 copy.unrelated,
                 copy.singleTexts,
-                copy.pageTuning);
+                copy.pageTuning,
+                copy.passSettings);
     }
 
     /** A mutable copy of the parts that can be replaced. */
@@ -279,5 +307,6 @@ record ModelParts(
         private @Nullable UnrelatedModel unrelated = unrelated();
         private @Nullable SingleTextModel singleTexts = singleTexts();
         private @Nullable PageTuning pageTuning = pageTuning();
+        private PassSettings passSettings = passSettings();
     }
 }

@@ -27,8 +27,10 @@ import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.tree.Ensemble;
+import org.parasift.classify.internal.unrelated.Regressions;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.unrelated.UnrelatedTuning;
@@ -39,8 +41,8 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "ENCD", "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC",
-        "TOPV", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "SNGL", "PAGE", "OMIT", "TMPL", "CALI", "POLI", "RULE",
-        "MANI", "NAME", "GOLD"
+        "TOPV", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "SNGL", "PAGE", "PASS", "OMIT", "TMPL", "CALI",
+        "POLI", "RULE", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
@@ -50,6 +52,8 @@ final class ModelSections {
         if (model.recipe().encoder().isPresent()
                 || model.singleTexts().isPresent()
                 || model.pageTuning().isPresent()
+                || !model.passSettings().isDefault()
+                || model.unrelated().flatMap(UnrelatedModel::otherLanguages).isPresent()
                 || labelRules(model).isPresent()) {
             return 9;
         }
@@ -130,8 +134,12 @@ final class ModelSections {
         out.optional("SEGM", model.segmentModel().map(SegmentModel::segmenter), Segmenter::write);
         out.optional("UNRL", model.unrelated(), UnrelatedModel::write);
         out.optional("UNRT", model.unrelated().flatMap(UnrelatedModel::tuning), UnrelatedTuning::write);
+        out.optional("UNRO", model.unrelated().flatMap(UnrelatedModel::otherLanguages), Regressions::write);
         out.optional("SNGL", model.singleTexts(), SingleTextModel::write);
         out.optional("PAGE", model.pageTuning(), PageTuning::write);
+        if (!model.passSettings().isDefault()) {
+            out.section("PASS", model.passSettings()::write);
+        }
         ModelContainer.writeOmitted(model.omittedRules(), out);
         if (!model.templates().isEmpty()) {
             out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
@@ -229,7 +237,8 @@ final class ModelSections {
                             .orElse(null),
                     readUnrelated(file),
                     file.optional("SNGL", SingleTextModel::read).orElse(null),
-                    file.optional("PAGE", PageTuning::read).orElse(null));
+                    file.optional("PAGE", PageTuning::read).orElse(null),
+                    file.optional("PASS", PassSettings::read).orElse(PassSettings.DEFAULT));
             return new Model(parts, metadata);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
@@ -271,9 +280,12 @@ final class ModelSections {
     }
 
     private static @Nullable UnrelatedModel readUnrelated(ModelContainer file) {
-        return file.has("UNRT")
-                ? file.required("UNRL", UnrelatedModel::read).fineTuned(file.required("UNRT", UnrelatedTuning::read))
-                : file.optional("UNRL", UnrelatedModel::read).orElse(null);
+        if (Stream.of("UNRL", "UNRT", "UNRO").noneMatch(file::has)) {
+            return null;
+        }
+        Optional<Regressions> otherLanguages = file.optional("UNRO", Regressions::read);
+        Optional<UnrelatedTuning> tuning = file.optional("UNRT", UnrelatedTuning::read);
+        return file.required("UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning));
     }
 
     private static SortedMap<Long, String> readNames(ModelReader from) {

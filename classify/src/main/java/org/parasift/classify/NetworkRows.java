@@ -13,6 +13,7 @@ import org.parasift.classify.internal.network.NetworkInputs;
 import org.parasift.classify.internal.network.UnitRow;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.SingleTextRow;
@@ -64,6 +65,16 @@ public final class NetworkRows {
      */
     public static Model withUnrelated(Model model, UnrelatedModel unrelated) {
         return model.withUnrelated(unrelated);
+    }
+
+    /**
+     * {@return a model with other numbers for the passes after its network}
+     *
+     * @param model a model with a network
+     * @param settings the numbers
+     */
+    public static Model withPassSettings(Model model, PassSettings settings) {
+        return model.withPassSettings(settings);
     }
 
     /**
@@ -183,7 +194,8 @@ public final class NetworkRows {
                 parts.segmentModel().orElseThrow(),
                 null,
                 null,
-                null);
+                null,
+                PassSettings.DEFAULT);
         return new Model(own, ModelMetadata.NONE);
     }
 }

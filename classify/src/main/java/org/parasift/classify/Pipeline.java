@@ -80,6 +80,7 @@ final class Pipeline {
                 Optional.ofNullable(parts.unrelated()),
                 Optional.ofNullable(parts.singleTexts()),
                 Optional.ofNullable(parts.pageTuning()),
+                parts.passSettings(),
                 rules.thresholds(),
                 rules.furtherDropLabels().stream().map(parts.labels()::indexOf).toList());
     }

@@ -50,7 +50,8 @@ class SafeguardsTest {
             assertThat(why.reasons()).extracting(Reason::feature).containsExactly("unknown language");
             assertThat(why.score()).isZero();
         }
-        assertThat(classifier().classifyText(text).basis()).isEqualTo(Basis.UNKNOWN_LANGUAGE);
+        assertThat(keeping.classifyText(text).basis()).isEqualTo(Basis.UNKNOWN_LANGUAGE);
+        assertThat(classifier().classifyText(text).decision()).isNotEqualTo(Decision.DROP);
     }
 
     @Test

@@ -180,7 +180,7 @@ class SiteTemplatesTest {
         ModelFile.write(model, bytes);
         assertThat(ByteBuffer.wrap(bytes.toByteArray()).getInt(8))
                 .as("format version")
-                .isEqualTo(8);
+                .isEqualTo(9);
         assertThat(ModelFile.read(new ByteArrayInputStream(bytes.toByteArray()))
                         .templates()
                         .list())

@@ -2,96 +2,39 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.parasift.classify.HandSetPass.ADVERT;
+import static org.parasift.classify.HandSetPass.CLEANER;
+import static org.parasift.classify.HandSetPass.HEADLINE;
+import static org.parasift.classify.HandSetPass.MODEL;
+import static org.parasift.classify.HandSetPass.NOTICE;
+import static org.parasift.classify.HandSetPass.SPORT;
+import static org.parasift.classify.HandSetPass.STORY;
+import static org.parasift.classify.HandSetPass.TRAFFIC;
+import static org.parasift.classify.HandSetPass.alone;
+import static org.parasift.classify.HandSetPass.article;
+import static org.parasift.classify.HandSetPass.cleaner;
+import static org.parasift.classify.HandSetPass.model;
+import static org.parasift.classify.HandSetPass.reasons;
+import static org.parasift.classify.HandSetPass.regression;
+import static org.parasift.classify.HandSetPass.tuned;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.network.Layers;
 import org.parasift.classify.internal.network.Network;
 import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.unrelated.Content;
-import org.parasift.classify.internal.unrelated.ContentWeights;
 import org.parasift.classify.internal.unrelated.Evidence;
-import org.parasift.classify.internal.unrelated.Regression;
-import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.unrelated.UnrelatedTuning;
 import org.parasift.classify.internal.weights.Logistic;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Subwords;
-import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.ParagraphSplitter;
 
 /** Tests the pass for unrelated paragraphs with hand-set weights for four words, beside a network of constant scores. */
 class UnrelatedTest {
-    private static final String HEADLINE = "Ceasefire talks resume between Israel and Egypt";
-    private static final String STORY =
-            "The foreign ministers of Israel and Egypt met in Cairo on Monday to discuss a ceasefire.";
-    private static final String ENDING =
-            "The United Nations has warned that the offensive at the border could end the ceasefire.";
-    private static final String SPORT =
-            "The home side won the football match on Saturday with two late goals from their captain.";
-    private static final String ADVERT =
-            "Join the best casino on the web today and we will double the first deposit that you make.";
-    private static final String TRAFFIC =
-            "The council expects heavy traffic on the ring road on Friday while it repairs a water main.";
-    private static final String NOTICE = "Review the cookie choices";
-
-    private static final Model MODEL = model(-5);
-    private static final ArticleCleaner CLEANER =
-            ArticleCleaner.of(ParagraphClassifier.of(MODEL)).anyTopic();
-
-    private static Model model(float networkScore) {
-        Model builtIn = ParagraphClassifier.builtIn().model();
-        Network real = NetworkRows.networkOf(builtIn).orElseThrow();
-        SubwordVectors vectors = real.vectors();
-        Layers layers = Layers.of(real.layers().input().inputs(), 8, 1);
-        layers.output().bias()[Output.SPAM.ordinal()] = networkScore;
-        Model constant = new NetworkRows(builtIn, vectors)
-                .model(new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE), FeatureRecipe.articles())
-                .with(new DecisionPolicy("spam", 0.2, 0.8))
-                .withSubjectThreshold(1e-9);
-
-        float[][] weights = new float[Content.COUNT][vectors.weights().size()];
-        weights[Content.SOFT_NEWS.ordinal()][row("football", vectors)] = 100;
-        weights[Content.SOFT_NEWS.ordinal()][row("ceasefire", vectors)] = -20;
-        weights[Content.SOFT_NEWS.ordinal()][row("casino", vectors)] = 150;
-        weights[Content.ADVERTISEMENT.ordinal()][row("casino", vectors)] = 100;
-        weights[Content.NOTICE.ordinal()][row("cookie", vectors)] = 100;
-        Regression soft = regression(Evidence.SOFT_NEWS);
-        ContentWeights content = ContentWeights.of(new float[] {-6, -6, -6, 1}, weights);
-        return NetworkRows.withUnrelated(
-                constant,
-                new UnrelatedModel(content, soft, soft, regression(Evidence.NOTICE), Optional.of(soft), List.of("fr")));
-    }
-
-    private static int row(String word, SubwordVectors vectors) {
-        return vectors.weights().table().row(Subwords.key(Subwords.WORD_START + word));
-    }
-
-    private static Regression regression(Evidence input) {
-        double[] weights = new double[Evidence.ALL.size()];
-        weights[input.ordinal()] = 0.5;
-        return new Regression(0, weights, new double[weights.length]);
-    }
-
-    private static String article(String... middle) {
-        return String.join("\n\n", HEADLINE, STORY, String.join("\n\n", middle), ENDING);
-    }
-
-    private static List<String> reasons(ArticleCleaner cleaner, String text) {
-        return cleaner.clean(text).removed().stream().map(RemovedSpan::reason).toList();
-    }
-
-    private static Decision alone(Model model, String text) {
-        return ParagraphClassifier.of(model).classifyText(text).decision();
-    }
-
     @Test
     void eachKindIsRemovedWithItsReasonUnlessThePassIsOff() {
         assertThat(reasons(CLEANER, article(SPORT, ADVERT))).containsExactly("unrelated to the topic", "advertisement");
@@ -224,18 +167,6 @@ class UnrelatedTest {
                 ParagraphSplitter.split("", article(ADVERT)),
                 (line, score, features, sparse) -> scores.add(score));
         assertThat(scores).containsExactly(-5.0, -5.0, -5.0, -5.0);
-    }
-
-    /** Adds a weight for one word to the pass. */
-    private static Model tuned(Model model, String word, float weight) {
-        SubwordVectors vectors = NetworkRows.networkOf(model).orElseThrow().vectors();
-        return NetworkRows.fineTuned(
-                model,
-                new UnrelatedTuning(new TreeMap<>(Map.of(row(word, vectors), weight)), new float[vectors.size()]));
-    }
-
-    private static ArticleCleaner cleaner(Model model) {
-        return ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic();
     }
 
     @Test

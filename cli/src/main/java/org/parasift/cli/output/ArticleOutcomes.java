@@ -159,8 +159,8 @@ public final class ArticleOutcomes {
     /** Reports the number of articles that were kept because of their language or charset. */
     public synchronized void tellLanguages(Console console) {
         if (otherLanguage > 0) {
-            console.complain(
-                    Figures.count(otherLanguage, "article") + " kept for review: unsupported language or script");
+            console.complain(Figures.count(otherLanguage, "article")
+                    + " kept for review: not in English, and too short to classify or outside the model's languages");
         }
         if (garbled > 0) {
             console.complain(Figures.count(garbled, "article") + " kept for review: the text was decoded with the wrong"

@@ -273,7 +273,7 @@ public final class CleaningReport {
             case MOSTLY_DROPPED -> "more than half removed";
             case EMPTIED -> "removed entirely as boilerplate";
             case KEPT_WHOLE -> "kept whole: too little would remain";
-            case UNKNOWN_LANGUAGE -> "kept: unsupported language";
+            case UNKNOWN_LANGUAGE -> "kept: not classified in its language";
             case WRONG_CHARSET -> "kept: decoded with the wrong charset";
             case ERROR_PAGE -> "removed: error or access-check page";
         };

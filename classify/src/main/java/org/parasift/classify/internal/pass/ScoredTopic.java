@@ -58,13 +58,17 @@ final class ScoredTopic implements ArticleTopic {
         return logit < 0;
     }
 
+    void addUpToEvenOdds(double logOdds) {
+        set(Math.max(logit, Math.min(0, logit + logOdds)));
+    }
+
     void setEvenOdds() {
         set(0);
     }
 
     /** Scores the story that is selected now, and returns whether that has raised the estimate. */
-    boolean raiseTowardsEvenOdds() {
-        double other = Math.min(0, scorer.logit(page, title, isStory, language));
+    boolean raiseUpTo(double maxLogit) {
+        double other = Math.min(maxLogit, scorer.logit(page, title, isStory, language));
         boolean isHigher = other > logit;
         if (isHigher) {
             set(other);

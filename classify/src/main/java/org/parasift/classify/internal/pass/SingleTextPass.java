@@ -9,6 +9,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.SingleTextScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnrelatedScorer;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
@@ -51,10 +52,11 @@ public final class SingleTextPass implements Pass {
             Unit unit = table.get(i);
             boolean isAttachedBoilerplate = drops(unit.scores.probability()) && !drops(ofNetwork);
             // In a language that nobody has taught, only clear spam is worth more than even odds.
-            boolean isGuess = basis(unit).isUnreadable() && !drops(scores.probability());
+            Basis basis = basis(unit);
+            boolean isGuess = basis.isUnreadable() && !drops(scores.probability());
             if (!isAttachedBoilerplate && !isGuess) {
                 unit.prediction.set(scores, ArticleTopic.NONE); // the topic is among the inputs
-                unit.basis = basis(unit);
+                unit.basis = basis;
             }
         }
     }
@@ -78,11 +80,11 @@ public final class SingleTextPass implements Pass {
         return policy.decide(probability) == Decision.DROP;
     }
 
-    /** Text that the network cannot read is never dropped, unless the table had such text. */
+    /** Text that no earlier pass can read is never dropped, unless the table had such text. */
     private Basis basis(Unit unit) {
         boolean isUnreadable = unit.basis.isUnreadable()
                 || unit.scores.scorer().basis(unit.index).isUnreadable();
-        if (isUnreadable) {
+        if (isUnreadable && !(unit.prediction.scores().scorer() instanceof UnrelatedScorer)) {
             return scorer.model().knowsOtherLanguages() ? Basis.LANGUAGE_NEUTRAL : Basis.UNKNOWN_LANGUAGE;
         }
         return unit.basis == Basis.ERROR_PAGE && !drops(scores.probability()) ? Basis.PARAGRAPH : unit.basis;

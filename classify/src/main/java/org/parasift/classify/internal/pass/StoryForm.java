@@ -1,7 +1,9 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
@@ -32,16 +34,23 @@ final class StoryForm {
 
     private static final Pattern ROUND_UP_TITLE = Pattern.compile("(?iu)round-?up|in brief|\\bbriefs\\b|digest\\b"
             + "|(?:morning|evening|day|daily|weekly|world) brief|briefing(?::|$)|headlines|top stories|at a glance"
-            + "|in review|this week$|(?:things|need|what) to know|as it happened"
+            + "|in review|(?:things|need|what) to know|as it happened"
             + "|\\blive(?: ?blog|:| [|–-]|$)|(?:live|latest) updates|ticker\\b|überblick|en bref|en direct"
             + "|resumen|resumo|ao vivo|in diretta|in breve|дайджест|главное за");
+
+    /** Ends the titles of weekly round-ups, but also ordinary headlines. */
+    private static final Pattern THIS_WEEK = Pattern.compile("(?iu)this week$");
+
+    /** Up to four capitalized words in quotation marks, with no punctuation inside or after them. */
+    private static final Pattern QUOTED_NAME =
+            Pattern.compile(".(?: ?[\\p{Lu}\\p{N}&][\\p{L}\\p{N}&+-]{0,20}+){1,4} ?[\"'“”’«»] \\p{L}");
 
     private static final String SECTIONS = "(?:sports?|deportes|esportes?|спорт|[ck]ultur[ae]?|культура"
             + "|entertainment|arts|business|markets|tech(?:nology)?|science|weather)";
 
-    private static final Pattern SECTION_NAME = Pattern.compile("(?iu)" + SECTIONS);
+    private static final Pattern HARD_SECTION = Pattern.compile("(?iu)business|markets|weather");
 
-    private static final Pattern TRANSITION = Pattern.compile("(?iu)and finally\\b|" + SECTIONS + " ?:"
+    private static final Pattern SECTION_START = Pattern.compile("(?iu)and finally\\b|" + SECTIONS + "(?: ?:|\\z)"
             + "|(?:elsewhere|also today|on a lighter note|(?:and |meanwhile,? )?(?:in|turning to) (?:\\w+ news|"
             + SECTIONS + "))(?:[,:]|$)");
 
@@ -51,7 +60,19 @@ final class StoryForm {
     private final boolean hasSoftHeadline;
 
     /** Null until it is needed, because the patterns read every paragraph. */
-    private @Nullable Boolean hasEntries;
+    private @Nullable Entries entries;
+
+    /**
+     * The signs that a text consists of entries on different topics.
+     *
+     * @param firstSoftSection the position at which the story turns to soft news, or else its length
+     */
+    record Entries(
+            boolean hasRoundUpTitle,
+            boolean hasWeekInTitle,
+            boolean isLiveBlog,
+            boolean hasSections,
+            int firstSoftSection) {}
 
     /** Reads an article, given the paragraphs of the page that are kept, and whether the first is soft news. */
     StoryForm(Page page, int[] story, String title, boolean opensSoftly) {
@@ -61,19 +82,18 @@ final class StoryForm {
         this.title = title;
     }
 
-    private boolean hasEntries() {
-        if (hasEntries == null) {
-            hasEntries = isRoundUpTitle(title)
-                    || isRoundUpTitle(page.paragraphText(0))
-                    || isRoundUpTitle(text(0))
-                    || isLiveBlog()
-                    || hasSections();
+    Entries entries() {
+        if (entries == null) {
+            entries = new Entries(
+                    hasTitle(ROUND_UP_TITLE), hasTitle(THIS_WEEK), isLiveBlog(), hasSections(), firstSoftSection());
         }
-        return hasEntries;
+        return entries;
     }
 
-    private static boolean isRoundUpTitle(String line) {
-        return line.length() < MAX_TITLE && ROUND_UP_TITLE.matcher(line).find();
+    private boolean hasTitle(Pattern wording) {
+        return Stream.of(title, page.paragraphText(0), text(0))
+                .anyMatch(line ->
+                        line.length() < MAX_TITLE && wording.matcher(line).find());
     }
 
     /** Counts dropped times too, since the network takes some for dates of publication. */
@@ -85,20 +105,52 @@ final class StoryForm {
                 >= ENTRIES;
     }
 
-    /** Reads dropped lines too, since the network takes some section names for a menu. */
     private boolean hasSections() {
         return IntStream.range(1, story.length)
-                .flatMap(position -> IntStream.of(story[position] - 1, story[position]))
-                .mapToObj(page::paragraphText)
-                .anyMatch(line -> SECTION_NAME.matcher(line).matches()
-                        || TRANSITION.matcher(line).lookingAt());
+                .anyMatch(position -> sectionsOpenedAt(position).findAny().isPresent());
     }
 
-    /** Returns whether the paragraph at a position in the story is quoted, or introduced by the previous one. */
+    private int firstSoftSection() {
+        return IntStream.range(1, story.length)
+                .filter(position -> sectionsOpenedAt(position)
+                        .anyMatch(name -> !HARD_SECTION.matcher(name).find()))
+                .findFirst()
+                .orElse(story.length);
+    }
+
+    /** Reads a dropped line before the paragraph too, since the network takes some section names for a menu. */
+    private Stream<String> sectionsOpenedAt(int position) {
+        return Stream.of(page.paragraphText(story[position] - 1), text(position))
+                .map(SECTION_START::matcher)
+                .filter(Matcher::lookingAt)
+                .map(Matcher::group);
+    }
+
+    /** Returns whether the paragraph at a position in the story follows a turn to soft news, such as "In sport,". */
+    boolean isInSoftSection(int position) {
+        return position >= entries().firstSoftSection;
+    }
+
+    /** Returns whether that paragraph is quoted, or continues a quotation. */
     boolean isQuotation(int position) {
-        return OPENING_MARKS.indexOf(text(position).charAt(0)) >= 0
+        return (startsWithMark(position) && !startsWithQuotedName(position))
                 || isMostlyQuoted(text(position))
-                || (followsStory(position) && opensQuotation(text(position - 1)));
+                || (followsStory(position) && leavesQuotationOpen(text(position - 1)));
+    }
+
+    /** Returns whether that paragraph starts with a brand or a title in quotation marks, rather than with speech. */
+    boolean startsWithQuotedName(int position) {
+        return startsWithMark(position) && QUOTED_NAME.matcher(text(position)).lookingAt();
+    }
+
+    private boolean startsWithMark(int position) {
+        return OPENING_MARKS.indexOf(text(position).charAt(0)) >= 0;
+    }
+
+    /** Returns whether the previous paragraph introduces that one with a colon. */
+    boolean isIntroduced(int position) {
+        return followsStory(position)
+                && (text(position - 1).endsWith(":") || text(position - 1).endsWith("："));
     }
 
     /** Returns whether that paragraph answers a question of an interview or an explainer. A headline is no such question. */
@@ -111,9 +163,9 @@ final class StoryForm {
         return text.endsWith("?") || text.endsWith("？") || text.endsWith("؟");
     }
 
-    private static boolean opensQuotation(String text) {
+    private static boolean leavesQuotationOpen(String text) {
         long marks = text.chars().filter(c -> DOUBLE_MARKS.indexOf(c) >= 0).count();
-        return marks % 2 == 1 || text.endsWith(":") || text.endsWith("：");
+        return marks % 2 == 1;
     }
 
     private static boolean isMostlyQuoted(String text) {
@@ -133,13 +185,21 @@ final class StoryForm {
                 || isFragment(text, position == 0 ? MAX_TITLE : MAX_SUBHEADING);
     }
 
-    /** Returns whether that paragraph is an item of a round-up, a live blog or a list, or the headline announces soft news. */
-    boolean allowsSoftNews(int position) {
-        String text = text(position);
-        return hasEntries()
-                || hasSoftHeadline
-                || BULLET.matcher(text).lookingAt()
-                || (position > 1 && followsStory(position) && isFragment(text(position - 1), MAX_SECTION_NAME));
+    boolean hasSoftHeadline() {
+        return hasSoftHeadline;
+    }
+
+    boolean hasBullet(int position) {
+        return hasBullet(text(position));
+    }
+
+    static boolean hasBullet(String line) {
+        return BULLET.matcher(line).lookingAt();
+    }
+
+    /** Returns whether that paragraph follows a line that is short enough to name a section. */
+    boolean followsHeading(int position) {
+        return position > 1 && followsStory(position) && isFragment(text(position - 1), MAX_SECTION_NAME);
     }
 
     private static boolean isFragment(String line, int maxLength) {

@@ -17,6 +17,7 @@ import org.parasift.classify.internal.layout.SourceRange;
 import org.parasift.classify.internal.layout.SourceRange.Role;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segment;
@@ -248,7 +249,11 @@ public final class TemplatePass implements Pass {
         return Math.min(CERTAIN, StrictMath.log(probability / (1 - probability)));
     }
 
+    /** A template needs evidence from the line itself, rather than from the ending that it is in. */
     private double score(Unit unit) {
+        if (RuleScorer.isEnding(unit.prediction.scores().scorer()) && !unit.prediction.isDecidedByTopic()) {
+            return unit.scores.probability();
+        }
         return unit.prediction.probabilities()[spamLabel(unit)];
     }
 

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pass;
 
 import java.util.BitSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.Decision;
@@ -11,6 +12,8 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segment;
+import org.parasift.classify.internal.settings.PassSetting;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.topic.TopicScorer;
 import org.parasift.classify.internal.unit.ArticleTopic;
@@ -42,6 +45,8 @@ public final class TopicPass implements Pass {
 
     private final TopicClassifier classifier;
     private final boolean readsEnding;
+    private final PassSettings settings;
+    private final Optional<SpamFreeStory> spamFree;
     private final UnaryOperator<String> identifier;
     private final DecisionPolicy policy;
     private final TextModelScorer textScorer;
@@ -62,7 +67,11 @@ public final class TopicPass implements Pass {
             TopicClassifier classifier,
             LanguageDetector detector,
             DecisionPolicy policy,
-            boolean forNetwork) {
+            boolean forNetwork,
+            PassSettings settings,
+            Optional<SpamFreeStory> spamFree) {
+        this.settings = settings;
+        this.spamFree = spamFree;
         this.readsEnding = forNetwork;
         this.textScorer = textScorer;
         this.storyScorer = forNetwork ? textScorer.unadjusted() : textScorer;
@@ -87,6 +96,12 @@ public final class TopicPass implements Pass {
             }
             if (readsEnding && topic.status() == Topic.Status.OFF_TOPIC) {
                 reviseByEnding(table);
+            }
+            if (spamFree.isPresent() && table.size() > 1 && mayBeHiddenBySpam()) {
+                reviseWithoutSpam(table, spamFree.get());
+            }
+            if (SingleParagraphPass.isSingleParagraph(table, textScorer.text())) {
+                topic.addUpToEvenOdds(settings.get(PassSetting.TOPIC_SINGLE_BONUS));
             }
             table.setTopic(topic);
         } else {
@@ -138,7 +153,7 @@ public final class TopicPass implements Pass {
             topic.setEvenOdds();
         } else if (clearLength > 0 && clearLength < DISTINCT * length) {
             story.andNot(doubtful);
-            if (!topic.raiseTowardsEvenOdds()) {
+            if (!topic.raiseUpTo(0)) {
                 story.or(doubtful);
             }
         }
@@ -155,6 +170,28 @@ public final class TopicPass implements Pass {
             if (!topic.raiseIfClearlyOnTopic()) {
                 story.or(start);
             }
+        }
+    }
+
+    /** Spam moves the estimate of a long story little, so that is read again only near the threshold. */
+    private boolean mayBeHiddenBySpam() {
+        if (textScorer.text().length() <= settings.get(PassSetting.TOPIC_LONG_TEXT)) {
+            return topic.probability() <= settings.get(PassSetting.TOPIC_CLEAR);
+        }
+        return topic.probability() >= settings.get(PassSetting.TOPIC_LONG_MIN)
+                && topic.probability() <= settings.get(PassSetting.TOPIC_LONG_MAX);
+    }
+
+    /** A few lines of spam can outweigh a short story, so the story gets an estimate without them. The higher one counts. */
+    private void reviseWithoutSpam(UnitTable table, SpamFreeStory selector) {
+        BitSet earlier = (BitSet) story.clone();
+        selectStory(table);
+        Optional<BitSet> rest = selector.of(
+                story, i -> table.isAllStory() ? 0 : scores(table.get(i)).probability(), table.isOtherLanguage());
+        rest.ifPresent(story::and);
+        if (rest.isEmpty() || !topic.raiseUpTo(Double.POSITIVE_INFINITY)) {
+            story.clear();
+            story.or(earlier);
         }
     }
 

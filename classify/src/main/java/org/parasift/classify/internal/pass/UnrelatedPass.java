@@ -17,14 +17,16 @@ import org.parasift.classify.internal.layout.SourceRange;
 import org.parasift.classify.internal.layout.UnitLayout;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.Protection;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
-import org.parasift.classify.internal.score.UnrelatedScorer.Safeguard;
+import org.parasift.classify.internal.segmenter.Segment;
+import org.parasift.classify.internal.settings.PassSetting;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.classify.internal.unit.UnitTable;
-import org.parasift.classify.internal.unrelated.Content;
 import org.parasift.classify.internal.unrelated.ParagraphWords;
 import org.parasift.classify.internal.unrelated.Regression;
 import org.parasift.classify.internal.unrelated.StoryInputs;
@@ -47,7 +49,7 @@ public final class UnrelatedPass implements Pass {
     private final UnrelatedScorer.Reader text;
     private final UnrelatedScorer.Reader blocks;
     private final StoryInputs inputs;
-    private final SingleParagraph single;
+    private final PassSettings settings;
 
     /**
      * The kept paragraphs of a reader's page.
@@ -60,7 +62,12 @@ public final class UnrelatedPass implements Pass {
             UnrelatedScorer.Reader reader, int[] paragraphs, int firstUnit, Supplier<IntPredicate> markup) {}
 
     /** Creates the pass. An article's story is the units that {@code policy} does not drop. */
-    public UnrelatedPass(TextModelScorer scorer, UnrelatedModel model, SubwordVectors vectors, DecisionPolicy policy) {
+    public UnrelatedPass(
+            TextModelScorer scorer,
+            UnrelatedModel model,
+            SubwordVectors vectors,
+            DecisionPolicy policy,
+            PassSettings settings) {
         ParagraphWords words = new ParagraphWords(vectors);
         OutputLayer layer = OutputLayer.logistic(scorer.outputLayer().labels());
         this.scorer = scorer;
@@ -68,19 +75,14 @@ public final class UnrelatedPass implements Pass {
         this.text = new UnrelatedScorer.Reader(model, scorer.text().page(), words, layer);
         this.blocks = new UnrelatedScorer.Reader(model, new Page(), words, OutputLayer.logistic(MarkupScorer.LABELS));
         this.inputs = new StoryInputs(model.content(), vectors, words);
-        this.single = new SingleParagraph(scorer, text, policy);
+        this.settings = settings;
     }
 
     @Override
     public void run(UnitTable table) {
         Article source = table.source();
         UnitLayout layout = table.layout();
-        if (source == null && layout != null) {
-            return; // the story of a web page, whose blocks are rescored afterwards
-        }
-        if (single.matches(table)) {
-            single.rescore(table);
-        }
+        // The story of a web page has no source. Its blocks are rescored afterwards.
         if (source != null && appliesTo(table)) {
             if (layout != null) {
                 rescore(table, storyOfText(units(table, this::isKept), layout, source));
@@ -150,11 +152,12 @@ public final class UnrelatedPass implements Pass {
         UnrelatedScorer.Reader reader = story.reader;
         UnrelatedModel model = reader.model();
         double[] changes = model.changes(reader.page(), story.paragraphs, reader.words());
-        IntPredicate isTaught = position -> scoresAll || changes[position] > UnrelatedScorer.SAFEGUARD_MARGIN;
+        IntPredicate isTaught = position -> scoresAll || changes[position] > Protection.MARGIN;
         List<StoryInputs.Suspect> suspects = inputs.suspects(reader.page(), story.paragraphs, isTaught);
         boolean opensSoftly = !suspects.isEmpty() && suspects.get(0).isSoftOpening();
         if (!scoresAll) {
-            suspects.removeIf(suspect -> !isNotable(model, suspect, changes[suspect.position()]));
+            suspects.removeIf(suspect -> !isNotable(
+                    model.highestScore(suspect.inputs(), table.isOtherLanguage()), changes[suspect.position()]));
         }
         boolean knowsLanguage = suspects.isEmpty()
                 || !table.isOtherLanguage()
@@ -167,44 +170,46 @@ public final class UnrelatedPass implements Pass {
         StoryForm form =
                 new StoryForm(reader.page(), story.paragraphs, table.settings().title(), opensSoftly);
         IntPredicate isSetApart = story.markup.get();
+        Safeguards safeguards = new Safeguards(
+                settings,
+                form,
+                position -> isSetApart.test(story.firstUnit + story.paragraphs[position]),
+                isGeopolitics(table));
         List<UnrelatedScorer> scorers = new ArrayList<>();
         for (StoryInputs.Suspect suspect : suspects) {
             int position = suspect.position();
             Unit unit = table.get(story.firstUnit + story.paragraphs[position]);
-            Regression regression = hasWeakEvidence(unit, table) ? model.cautious() : model.inArticle();
+            int length = StoryInputs.length(reader.page(), story.paragraphs[position]);
+            Regression regression = model.inArticle(table.isOtherLanguage(), hasWeakEvidence(table, unit, length));
             UnrelatedScorer own = new UnrelatedScorer(reader, regression, suspect.inputs());
             own.select(story.paragraphs[position], story.paragraphs[position]);
             own.setTuning(changes[position]);
-            if (!knowsLanguage || !suspect.readsSoft()) {
-                own.protect(Safeguard.NO_EVIDENCE);
-            } else if (!suspect.standsOut()
-                    || isSetApart.test(unit.index)
-                    || isProtected(own.content(), form, position)) {
-                own.protect(Safeguard.STORY_FORM);
-            } else if (!suspect.hasClearContent()) {
-                own.protect(Safeguard.WEAK_EVIDENCE);
-            }
+            own.protect(safeguards.of(suspect, own.content(), knowsLanguage));
             scorers.add(own);
         }
         return scorers;
     }
 
-    private static boolean isNotable(UnrelatedModel model, StoryInputs.Suspect suspect, double change) {
-        return Logistic.of(model.inArticle().score(suspect.inputs()) + change) >= UnrelatedScorer.NOTABLE;
+    private static boolean isNotable(double score, double change) {
+        return Logistic.of(score + change) >= UnrelatedScorer.NOTABLE;
+    }
+
+    /** Reads the topic even if the filter is off. */
+    private boolean isGeopolitics(UnitTable table) {
+        return !settings.needsTopic() || table.topic().probability() > settings.get(PassSetting.SOFT_NEWS_TOPIC);
     }
 
     /** A segment has little text, and joined lines may include one of the story. */
-    private static boolean hasWeakEvidence(Unit unit, UnitTable table) {
-        return table.isOtherLanguage() || unit.basis != Basis.PARAGRAPH || unit.length() < SHORT;
-    }
-
-    /** Notices are left to the network and the markup model, which know them from an author's own appeals. */
-    private static boolean isProtected(Content content, StoryForm form, int position) {
-        return content == Content.NOTICE
-                || form.isHeading(position)
-                || form.isQuotation(position)
-                || form.isAnswer(position)
-                || (content != Content.ADVERTISEMENT && form.allowsSoftNews(position));
+    private static boolean hasWeakEvidence(UnitTable table, Unit unit, int length) {
+        UnitLayout layout = table.layout();
+        if (!table.isOtherLanguage()) {
+            return unit.basis != Basis.PARAGRAPH || unit.length() < SHORT;
+        }
+        // In other languages, all units have the same basis.
+        return length < SHORT
+                || (layout != null
+                        && (layout.kind(unit.index) != Segment.Kind.LINE
+                                || layout.layout().linesIn(unit.index) > 1));
     }
 
     /** Returns what fine-tuning can change in the text that was analyzed last. */

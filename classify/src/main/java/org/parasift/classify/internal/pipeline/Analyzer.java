@@ -28,7 +28,7 @@ public final class Analyzer implements ArticleAnalyzer {
     private final CompiledModel model;
     private final TextModelScorer scorer;
     private final Passes passes;
-    private final Pass unrelatedBlocks;
+    private final Optional<UnrelatedPass> unrelated;
     private final Pass taughtBlocks;
     private final Optional<EnglishCheck> englishCheck;
     private final UnitTable textTable;
@@ -45,7 +45,7 @@ public final class Analyzer implements ArticleAnalyzer {
         this.model = model;
         this.scorer = new TextModelScorer(model.text());
         this.passes = factory.passes(model, scorer);
-        this.unrelatedBlocks = model.unrelatedPass(scorer);
+        this.unrelated = model.unrelatedPass(scorer);
         this.taughtBlocks = model.pageTuning()
                 .<Pass>map(lines -> new TaughtBlockPass(model, lines, () -> new Analyzer(factory, model)))
                 .orElse(Pass.SKIP);
@@ -116,11 +116,12 @@ public final class Analyzer implements ArticleAnalyzer {
         try {
             PageStory story = PageStory.of(page, model, englishCheck);
             analyzeStory(story, settings);
+            Pass unrelatedBlocks = unrelated.isPresent() ? unrelated.get() : Pass.SKIP;
             Passes pagePasses = new PagePasses(page, story, textTable).with(passes, taughtBlocks, unrelatedBlocks);
             pageTable.reset(settings);
             pageTable.setSource(page.article());
-            pagePasses.run(pageTable);
             pagePasses.findTopic(pageTable);
+            pagePasses.run(pageTable);
             cached = page;
         } finally {
             releaseUnlessCached();
@@ -199,7 +200,7 @@ public final class Analyzer implements ArticleAnalyzer {
 
     /** Returns what fine-tuning can change in the pass for unrelated paragraphs, for the table that was returned last. */
     public List<TunableParagraph> tunable(UnitTable table) {
-        return unrelatedBlocks instanceof UnrelatedPass pass ? pass.tunable(table) : List.of();
+        return unrelated.map(pass -> pass.tunable(table)).orElse(List.of());
     }
 
     /** Returns the table that every article and single text is analyzed in. */

@@ -10,7 +10,9 @@ import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.pass.LanguagePass;
+import org.parasift.classify.internal.pass.SingleParagraphPass;
 import org.parasift.classify.internal.pass.SingleTextPass;
+import org.parasift.classify.internal.pass.SpamFreeStory;
 import org.parasift.classify.internal.pass.TemplatePass;
 import org.parasift.classify.internal.pass.TopicPass;
 import org.parasift.classify.internal.pass.UnrelatedPass;
@@ -20,6 +22,7 @@ import org.parasift.classify.internal.score.SingleTextScorer;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.topic.TopicClassifier;
@@ -27,6 +30,7 @@ import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.weights.LabelThresholds;
+import org.parasift.features.internal.network.SubwordVectors;
 
 /**
  * The parts of a model in the form that the passes use. Immutable and thread-safe.
@@ -44,6 +48,7 @@ import org.parasift.classify.internal.weights.LabelThresholds;
  * @param unrelated finds advertisements and paragraphs on another topic
  * @param singleTexts scores a text without an article, if the model was fine-tuned on such texts
  * @param pageTuning the lines that the model was fine-tuned on; if empty, fine-tuning does not correct the markup model
+ * @param settings the hand-set numbers of the passes after a network
  * @param labelThresholds select the label of a text that {@code singleTexts} scores
  * @param furtherDropLabels the indices of the labels that are removed along with that of the policy
  */
@@ -61,6 +66,7 @@ public record CompiledModel(
         Optional<UnrelatedModel> unrelated,
         Optional<SingleTextModel> singleTexts,
         Optional<PageTuning> pageTuning,
+        PassSettings settings,
         LabelThresholds labelThresholds,
         List<Integer> furtherDropLabels) {
     /** Returns the thresholds for the markup model's scores. Fine-tuning does not move them, but the user can. */
@@ -95,15 +101,39 @@ public record CompiledModel(
     /** Creates the pass that estimates the topic, if there is a topic model. */
     public Pass topicPass(TextModelScorer scorer, boolean forNetwork) {
         return topic.isPresent()
-                ? new TopicPass(scorer, topic.get(), language.orElseThrow(), topicPolicy, forNetwork)
+                ? new TopicPass(
+                        scorer,
+                        topic.get(),
+                        language.orElseThrow(),
+                        topicPolicy,
+                        forNetwork,
+                        settings,
+                        spamFreeStory(scorer))
                 : Pass.SKIP;
     }
 
-    /** Creates the pass for unrelated paragraphs, if the model has one. */
-    Pass unrelatedPass(TextModelScorer scorer) {
-        return unrelated.isPresent() && text.scorer() instanceof NetworkScorer own
-                ? new UnrelatedPass(scorer, unrelated.get(), own.network().vectors(), topicPolicy)
-                : Pass.SKIP;
+    private Optional<SpamFreeStory> spamFreeStory(TextModelScorer scorer) {
+        return unrelated
+                .filter(model -> settings.rereadsTopic())
+                .map(model -> new SpamFreeStory(scorer.text().page(), model, vectors(), settings));
+    }
+
+    /** Creates the pass for unrelated paragraphs, if the model uses one. */
+    Optional<UnrelatedPass> unrelatedPass(TextModelScorer scorer) {
+        return unrelated
+                .filter(model -> settings.removesUnrelated())
+                .map(model -> new UnrelatedPass(scorer, model, vectors(), topicPolicy, settings));
+    }
+
+    /** Creates the pass for a paragraph without an article, if the model uses one. */
+    Optional<Pass> singleParagraphPass(TextModelScorer scorer) {
+        return unrelated
+                .filter(model -> settings.removesUnrelated())
+                .map(model -> new SingleParagraphPass(scorer, model, language.orElseThrow(), topicPolicy));
+    }
+
+    private SubwordVectors vectors() {
+        return ((NetworkScorer) text.scorer()).network().vectors();
     }
 
     /** Creates the pass for single texts, if the model has one. */

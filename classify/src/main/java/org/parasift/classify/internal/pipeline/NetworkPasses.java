@@ -7,6 +7,7 @@ import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.layout.UnitReader;
 import org.parasift.classify.internal.pass.CaptionPass;
 import org.parasift.classify.internal.pass.DecisionPass;
+import org.parasift.classify.internal.pass.EndingPass;
 import org.parasift.classify.internal.pass.ErrorPagePass;
 import org.parasift.classify.internal.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pass.LineResultPass;
@@ -29,11 +30,16 @@ public final class NetworkPasses implements PassFactory {
                 network.cleansOtherLanguages() || model.languageNeutral().isPresent();
         DecisionPass decision =
                 new DecisionPass(model.policy(), model.topicPolicy(), false, model.markupPolicy(), List.of());
+        Pass topic = model.topicPass(scorer, true);
         List<Pass> rescoring = new ArrayList<>();
         if (network.hasSafeguards()) {
             rescoring.add(new CaptionPass(scorer));
         }
-        rescoring.add(model.unrelatedPass(scorer));
+        model.singleParagraphPass(scorer).ifPresent(rescoring::add);
+        if (model.settings().removesUnrelated() && model.settings().needsTopic()) {
+            rescoring.add(ifMissing(topic));
+        }
+        model.unrelatedPass(scorer).ifPresent(rescoring::add);
         if (model.uses(FixedRule.FOREIGN_PARAGRAPH)) {
             rescoring.add(new ForeignParagraphPass(scorer, model.language().orElseThrow(), false));
         }
@@ -41,12 +47,13 @@ public final class NetworkPasses implements PassFactory {
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
             rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE));
         }
+        rescoring.add(new EndingPass(scorer, model.settings()));
         rescoring.add(model.singleTextPass(scorer));
         return new Passes(
                 new UnitLayoutPass(scorer.text(), reader(model)),
                 model.languagePass(scorer),
                 new NetworkPass(scorer, cleansOtherLanguages),
-                model.topicPass(scorer, true),
+                topic,
                 rescoring,
                 network.hasSafeguards() ? inOrder(decision, new ShortItemPass(scorer)) : decision,
                 model.templatePass(scorer),
@@ -56,6 +63,15 @@ public final class NetworkPasses implements PassFactory {
     @Override
     public Optional<SegmentFinder> segmentFinder(CompiledModel model, TextModelScorer scorer) {
         return Optional.of(new UnitSegments(reader(model)));
+    }
+
+    /** Records the topic of an article even if the filter is off. */
+    private static Pass ifMissing(Pass topic) {
+        return table -> {
+            if (table.size() > 1 && !table.hasTopic()) {
+                topic.run(table);
+            }
+        };
     }
 
     private static Pass inOrder(Pass first, Pass second) {

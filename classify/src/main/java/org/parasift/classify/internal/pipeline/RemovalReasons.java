@@ -59,7 +59,8 @@ public final class RemovalReasons {
         if (kind.isPresent()) {
             return prediction.isDecidedByTopic() ? OFF_TOPIC : ofKind(kind.get());
         }
-        if (verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
+        if (verdict.basis() == Basis.LANGUAGE_NEUTRAL
+                && !RuleScorer.isEnding(prediction.scores().scorer())) {
             return ofLine(prediction.explain(verdict).reasons());
         }
         return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabels);
@@ -168,6 +169,7 @@ public final class RemovalReasons {
             case "database:field" -> "press database field";
             case RuleScorer.SCRAPER_FIELD -> "header added by the scraper";
             case RuleScorer.FILLER -> "filler text";
+            case RuleScorer.ENDING -> "part of the boilerplate after the story";
             case RuleScorer.CARD -> "teaser card";
             case RuleScorer.CAPTIONED_IMAGE -> "image that repeats its caption";
             case "line:related", "line:below-related", "line:pointer", "cues:more", "cues:more-share" ->

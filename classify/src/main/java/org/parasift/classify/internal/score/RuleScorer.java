@@ -25,6 +25,14 @@ public record RuleScorer(OutputLayer outputLayer, String feature, double logOdds
     /** The feature of a Markdown image whose description repeats its caption. */
     public static final String CAPTIONED_IMAGE = "markdown:captioned-image";
 
+    /** The feature of a doubtful line in the boilerplate after a story. */
+    public static final String ENDING = "position:after-story";
+
+    /** Returns whether a score is that of a doubtful line in the boilerplate after a story. */
+    public static boolean isEnding(UnitScorer scorer) {
+        return scorer instanceof RuleScorer rule && rule.feature.equals(ENDING);
+    }
+
     @Override
     public boolean score(int unit, double[] into) {
         into[0] = logOdds;

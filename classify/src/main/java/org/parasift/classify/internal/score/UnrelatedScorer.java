@@ -25,34 +25,14 @@ public final class UnrelatedScorer implements UnitScorer {
     /** The lowest score of a paragraph whose topic is under review: just above the default review threshold. */
     public static final double DOUBTFUL = -1.375;
 
-    /** The highest score of a protected paragraph: just below even odds, which the default thresholds mark for review. */
-    private static final double PROTECTED = -0.125;
-
-    /** How much of a change from fine-tuning only offsets a safeguard, unless that is for weak evidence. */
-    public static final double SAFEGUARD_MARGIN = 2.875;
-
     private final Reader reader;
     private final Regression regression;
     private final Inputs inputs;
     private int first;
     private int last;
-    private Safeguard safeguard = Safeguard.NONE;
+    private Protection protection = Protection.NONE;
     private double tuning;
     private boolean hasDoubtfulTopic;
-
-    /** Why the score of a paragraph is limited. */
-    public enum Safeguard {
-        NONE,
-
-        /** Its words point to advertising or soft news, but not clearly. */
-        WEAK_EVIDENCE,
-
-        /** It is a quotation, a heading or the like, or its story is soft news too. */
-        STORY_FORM,
-
-        /** Only fine-tuning suspects it. */
-        NO_EVIDENCE
-    }
 
     /** What the scorers of one page share. */
     public record Reader(UnrelatedModel model, Page page, ParagraphWords words, OutputLayer outputLayer) {}
@@ -75,8 +55,8 @@ public final class UnrelatedScorer implements UnitScorer {
     }
 
     /** Limits the score. */
-    public void protect(Safeguard reason) {
-        safeguard = reason;
+    public void protect(Protection safeguards) {
+        protection = safeguards;
     }
 
     /** Sets what fine-tuning adds to the log-odds. */
@@ -95,20 +75,16 @@ public final class UnrelatedScorer implements UnitScorer {
 
     private double untuned() {
         double score = hasDoubtfulTopic ? Math.max(DOUBTFUL, regression.score(inputs)) : regression.score(inputs);
-        return safeguard == Safeguard.NONE ? score : Math.min(score, PROTECTED);
+        return protection.applyTo(score);
     }
 
-    /** A protected paragraph goes only if it closely resembles labelled spam. */
     private double beforeIncrease() {
-        return switch (safeguard) {
-            case NONE, WEAK_EVIDENCE -> untuned();
-            case STORY_FORM, NO_EVIDENCE -> Math.min(untuned(), PROTECTED - SAFEGUARD_MARGIN);
-        };
+        return protection.beforeIncrease(untuned());
     }
 
     /** Returns whether the paragraph is suspected only because it resembles labelled spam. */
     public boolean isTaught() {
-        return tuning > 0 && (safeguard == Safeguard.NO_EVIDENCE || Logistic.of(untuned()) < NOTABLE);
+        return tuning > 0 && (protection.kind() == Protection.Kind.NO_EVIDENCE || Logistic.of(untuned()) < NOTABLE);
     }
 
     /** Describes the paragraph for fine-tuning, given its lines. */
@@ -118,13 +94,13 @@ public final class UnrelatedScorer implements UnitScorer {
                 lines,
                 logOdds(),
                 beforeIncrease() + tuning,
-                safeguard != Safeguard.NO_EVIDENCE,
+                protection.kind() != Protection.Kind.NO_EVIDENCE,
                 TuningFeatures.of(reader.words));
     }
 
     /** Returns what the paragraph is most like. */
     public Content content() {
-        if (regression.equals(reader.model.singleNotice())
+        if (reader.model.findsNotices(regression)
                 || inputs.get(Evidence.NOTICE) > Math.max(0, inputs.get(Evidence.ADVERTISEMENT))) {
             return Content.NOTICE;
         }
@@ -157,7 +133,7 @@ public final class UnrelatedScorer implements UnitScorer {
         }
         double limit = logOdds() - tuning - regression.score(inputs);
         if (limit != 0) {
-            terms.put(safeguard == Safeguard.NONE ? "unrelated:doubtful" : "unrelated:protected", limit);
+            terms.put(protection.kind() == Protection.Kind.NONE ? "unrelated:doubtful" : "unrelated:protected", limit);
         }
         List<Reason> reasons = terms.entrySet().stream()
                 .map(term -> new Reason(term.getKey(), 1, term.getValue()))

@@ -20,9 +20,6 @@ public final class StoryInputs {
     /** A paragraph with a lower score for soft news is never unrelated, however poorly it fits its article. */
     private static final double SUSPECT = 0;
 
-    /** With a lower score, a suspect is at most marked for review. */
-    private static final double CLEAR_SOFT_NEWS = 1.5;
-
     // Bound the scores of the other paragraphs, so that a single one cannot decide.
     private static final double LOWEST = -7;
     private static final double HIGHEST = 5;
@@ -57,11 +54,6 @@ public final class StoryInputs {
         /** Returns whether the story starts with this paragraph, and announces soft news with it. */
         public boolean isSoftOpening() {
             return position == 0 && readsSoft && !inputs.isAdvertisement();
-        }
-
-        /** A poor fit alone is not enough, because a columnist's aside or figure of speech shares no word with its story. */
-        public boolean hasClearContent() {
-            return inputs.get(Evidence.SOFT_NEWS) >= CLEAR_SOFT_NEWS;
         }
 
         /** The scores cannot tell one kind of soft news from another, so in a soft story only a clear advertisement stands out. */
@@ -127,7 +119,8 @@ public final class StoryInputs {
         }
     }
 
-    private static int length(Page page, int paragraph) {
+    /** Returns the length of a paragraph, in which a Chinese or Japanese character counts as several. */
+    public static int length(Page page, int paragraph) {
         ArticleText text = page.entries().text();
         return Letters.weightedLength(text.chars(), text.start(paragraph), text.end(paragraph));
     }

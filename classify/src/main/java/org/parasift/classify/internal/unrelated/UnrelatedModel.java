@@ -12,36 +12,21 @@ import org.parasift.features.internal.network.SubwordVectors;
  * The part of a model that finds advertisements and paragraphs on another topic. Immutable and thread-safe.
  *
  * @param content scores what a paragraph says
- * @param inArticle scores whether it is out of place in its article
- * @param cautious does the same where the evidence is weaker, as in other languages and short paragraphs
- * @param singleNotice scores whether a paragraph without an article is a notice
- * @param singleTopic scores whether such a paragraph is anything but geopolitics; it suits only the topic model that it was trained with
+ * @param english score whether an English paragraph is spam
+ * @param otherLanguages do the same in the other languages; a model of format 8 has none
  * @param languages the languages besides English in whose articles the model applies
  * @param tuning what it has learned from a user's labels, for paragraphs in articles
  */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public record UnrelatedModel(
         ContentWeights content,
-        Regression inArticle,
-        Regression cautious,
-        Regression singleNotice,
-        Optional<Regression> singleTopic,
+        Regressions english,
+        Optional<Regressions> otherLanguages,
         List<String> languages,
         Optional<UnrelatedTuning> tuning) {
 
     public UnrelatedModel {
         languages = List.copyOf(languages);
-    }
-
-    /** Creates a model that is not fine-tuned. */
-    public UnrelatedModel(
-            ContentWeights content,
-            Regression inArticle,
-            Regression cautious,
-            Regression singleNotice,
-            Optional<Regression> singleTopic,
-            List<String> languages) {
-        this(content, inArticle, cautious, singleNotice, singleTopic, languages, Optional.empty());
     }
 
     /** Returns whether all weights fit a vocabulary and its vectors. */
@@ -53,7 +38,7 @@ public record UnrelatedModel(
     /** Returns a copy that adds a correction to any that this model has. */
     public UnrelatedModel fineTuned(UnrelatedTuning further) {
         UnrelatedTuning sum = tuning.map(own -> own.plus(further)).orElse(further);
-        return new UnrelatedModel(content, inArticle, cautious, singleNotice, singleTopic, languages, Optional.of(sum));
+        return new UnrelatedModel(content, english, otherLanguages, languages, Optional.of(sum));
     }
 
     /** Returns what fine-tuning adds to the log-odds of each paragraph of a story. */
@@ -61,33 +46,45 @@ public record UnrelatedModel(
         return tuning.isPresent() ? tuning.get().changes(page, story, words) : new double[story.length];
     }
 
-    /** Returns a copy that leaves the topic of single paragraphs to the topic filter. */
-    public UnrelatedModel withoutSingleTopic() {
-        return new UnrelatedModel(content, inArticle, cautious, singleNotice, Optional.empty(), languages, tuning);
+    /** Returns the regression for a paragraph in an article. Those for English are weak evidence in another language. */
+    public Regression inArticle(boolean isOtherLanguage, boolean hasWeakEvidence) {
+        if (isOtherLanguage && otherLanguages.isEmpty()) {
+            return english.cautious();
+        }
+        Regressions own = isOtherLanguage ? otherLanguages.orElseThrow() : english;
+        return hasWeakEvidence ? own.cautious() : own.inArticle();
     }
 
-    /** Writes everything but the fine-tuning, which has its own section. */
+    /** Returns the log-odds that a paragraph is out of place, before any allowance for weak evidence. */
+    public double highestScore(Inputs inputs, boolean isOtherLanguage) {
+        return (isOtherLanguage ? otherLanguages.orElse(english) : english)
+                .inArticle()
+                .score(inputs);
+    }
+
+    /** Returns whether a regression is one of those for notices. */
+    public boolean findsNotices(Regression regression) {
+        return regression.equals(english.notice())
+                || (otherLanguages.isPresent()
+                        && regression.equals(otherLanguages.get().notice()));
+    }
+
+    /** Returns a copy that leaves the topic of single paragraphs to the topic filter. */
+    public UnrelatedModel withoutSingleTopic() {
+        return new UnrelatedModel(
+                content, english.withoutTopic(), otherLanguages.map(Regressions::withoutTopic), languages, tuning);
+    }
+
+    /** Writes everything but the optional parts, which have their own sections. */
     public void write(ModelWriter to) throws IOException {
         content.write(to);
-        inArticle.write(to);
-        cautious.write(to);
-        singleNotice.write(to);
-        to.writeBoolean(singleTopic.isPresent());
-        if (singleTopic.isPresent()) {
-            singleTopic.get().write(to);
-        }
+        english.write(to);
         to.writeTexts(languages);
     }
 
-    public static UnrelatedModel read(ModelReader from) {
+    public static UnrelatedModel read(
+            ModelReader from, Optional<Regressions> otherLanguages, Optional<UnrelatedTuning> tuning) {
         return new UnrelatedModel(
-                ContentWeights.read(from),
-                Regression.read(from),
-                Regression.read(from),
-                Regression.read(from),
-                from.readChoice(2, "regression for single paragraphs") == 1
-                        ? Optional.of(Regression.read(from))
-                        : Optional.empty(),
-                from.readTexts("languages"));
+                ContentWeights.read(from), Regressions.read(from), otherLanguages, from.readTexts("languages"), tuning);
     }
 }

@@ -163,7 +163,7 @@ public final class ParagraphExplanations {
         text.append(document.id() + (document.title().isEmpty() ? "" : ": " + oneLine(document.title())) + "\n");
         text.append("topic: " + topic.status().field());
         if (topic.probability().isEmpty()) {
-            text.append(" (unsupported language, or too short to identify)\n\n");
+            text.append(" (too short, or in a language that the filter does not cover)\n\n");
             return;
         }
         text.append(", probability " + Figures.probability(topic.probability().getAsDouble())

@@ -52,7 +52,7 @@ record ValueType(String expected, Function<String, Optional<String>> normalizer)
             case "rounds", "depth", "size", "interval" -> wholeNumberFrom(1);
             case "articles", "paragraphs", "sentences", "lines", "characters" -> wholeNumberFrom(1);
             case "count", "epochs" -> wholeNumberFrom(0);
-            case "weight", "lambda", "scale", "bonus" -> number("a number, 0 or more", x -> x >= 0);
+            case "weight", "lambda", "scale", "bonus", "penalty" -> number("a number, 0 or more", x -> x >= 0);
             case "rate", "factor", "cost", "exponent", "idf" -> number("a number above 0", x -> x > 0);
             case "probability", "fraction", "threshold" -> number("a number from 0 to 1", x -> x >= 0 && x <= 1);
             case "temperature" -> number("a number, 0.01 or more", x -> x >= 0.01); // a softmax overflows far below

@@ -22,7 +22,7 @@ public enum Stage {
     SEGMENTS(DATA, "seed", "folds", "other-languages", "segments"),
     /** Shares the generators of synthetic articles with tree models, and so some keys of their sections. */
     NETWORK(DATA, "seed", "word-vectors", "second-stage", "other-languages", "calibration", "network"),
-    UNRELATED_PARAGRAPHS(NETWORK, "topic", "unrelated"),
+    UNRELATED_PARAGRAPHS(NETWORK, "topic", "unrelated", "passes"),
 
     // The stages of a tree model, which only the deprecated methods of BuiltInTraining run.
     WORD_VECTORS(DATA, "seed", "word-vectors"),

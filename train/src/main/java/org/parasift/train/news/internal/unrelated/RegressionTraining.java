@@ -38,9 +38,14 @@ final class RegressionTraining {
         rows.addAll(Collections.nCopies(copies, new Row(inputs, isSpam)));
     }
 
+    /** Returns whether there are examples of both story and spam. */
+    boolean canFit() {
+        return rows.stream().map(Row::isSpam).distinct().count() == 2;
+    }
+
     /** Fits the examples, and adds Tribuo's provenance to a manifest. */
     Regression fit(Settings settings, Map<String, String> manifest) {
-        if (rows.stream().map(Row::isSpam).distinct().count() < 2) {
+        if (!canFit()) {
             throw new InputException(name, 0, "too few training texts", "examples of both story and spam");
         }
         double[] means = new double[Evidence.ALL.size()];

@@ -144,7 +144,7 @@ public final class UnrelatedData {
         }
     }
 
-    /** Adds a sample of the network's unlabelled articles, and its English notices. */
+    /** Adds a sample of the network's unlabelled articles, and its notices in the languages of the pass. */
     public void addSources(Sources sources) {
         Map<String, Integer> bySite = new HashMap<>();
         for (Story story : sources.stories()) {
@@ -174,21 +174,23 @@ public final class UnrelatedData {
     }
 
     private void addNotices(Sources sources) {
-        Map<String, String> groups = new LinkedHashMap<>();
+        Map<String, Text> notices = new LinkedHashMap<>();
         for (LabelledText text : sources.labelled()) {
-            if (text.language().equals(LanguageDetector.ENGLISH)) {
-                text.lines().stream()
-                        .filter(UnrelatedData::isPrompt)
-                        .forEach(line -> groups.putIfAbsent(line.text(), text.site()));
-            }
+            text.lines().forEach(line -> collectNotice(line, text.language(), text.site(), notices));
         }
         for (WrittenLine line : sources.written()) {
-            if (line.language().equals(LanguageDetector.ENGLISH) && isPrompt(line.paragraph())) {
-                groups.putIfAbsent(line.text(), line.text());
-            }
+            collectNotice(line.paragraph(), line.language(), line.text(), notices);
         }
-        groups.forEach((text, group) -> add(
-                new Text(LanguageDetector.ENGLISH, Subject.ANY, false, group, List.of(new Line(Kind.NOTICE, text)))));
+        notices.values().forEach(this::add);
+    }
+
+    private void collectNotice(SyntheticParagraph line, String language, String group, Map<String, Text> into) {
+        if (isPrompt(line)
+                && (language.equals(LanguageDetector.ENGLISH)
+                        || settings.list("unrelated.languages").contains(language))) {
+            List<Line> lines = List.of(new Line(Kind.NOTICE, line.text()));
+            into.putIfAbsent(line.text(), new Text(language, Subject.ANY, false, group, lines));
+        }
     }
 
     /** Other boilerplate, such as a menu item or a teaser, can have the wording of a headline. */

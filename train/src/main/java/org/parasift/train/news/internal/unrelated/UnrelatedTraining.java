@@ -7,12 +7,15 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.settings.PassSetting;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.unrelated.ContentWeights;
 import org.parasift.classify.internal.unrelated.Evidence;
 import org.parasift.classify.internal.unrelated.Inputs;
@@ -28,22 +31,27 @@ import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.unrelated.Text.Kind;
 import org.parasift.train.news.internal.unrelated.Text.Line;
-import org.parasift.train.news.internal.unrelated.Text.Subject;
 
 /** Trains an {@link UnrelatedModel}. Its regressions learn from out-of-fold content scores. Deterministic. */
 public final class UnrelatedTraining {
     /** Of a real article, the headline and about this many other lines are also examples of single paragraphs. */
     private static final double SINGLE_LINES = 4;
 
-    private final RegressionTraining inArticle = new RegressionTraining("unrelated.article", Evidence.NOTICE);
-    private final RegressionTraining singleTopic = new RegressionTraining("unrelated.single");
-    private final RegressionTraining singleNotice = new RegressionTraining(
-            "unrelated.notice",
-            Evidence.TOPIC_SCORE,
-            Evidence.INSERTION,
-            Evidence.SOFT_NEWS_HIGH,
-            Evidence.ADVERTISEMENT,
-            Evidence.ADVERTISEMENT_HIGH);
+    /** Lengths and the amount of soft news would only reveal how the articles were generated. */
+    private final RegressionTraining inArticle = new RegressionTraining(
+            "unrelated.article",
+            Evidence.NOTICE,
+            Evidence.LENGTH,
+            Evidence.WORD_WEIGHT,
+            Evidence.STORY_SOFT_FRACTION,
+            Evidence.PARAGRAPHS,
+            Evidence.FEW_PARAGRAPHS);
+
+    private final SingleTraining english = new SingleTraining("unrelated.");
+
+    /** All of their spam is model-written, which these inputs would reveal. */
+    private final SingleTraining otherLanguages =
+            new SingleTraining("unrelated.other-languages.", Evidence.LENGTH, Evidence.WORD_WEIGHT, Evidence.INSERTION);
 
     private final Page page = new Page();
     private final ParagraphClassifier classifier;
@@ -60,12 +68,19 @@ public final class UnrelatedTraining {
         this.random = new SplittableRandom(settings.seed());
     }
 
-    /** Adds the pass to a model with a network and a topic model, and leaves both as they are. */
-    public static Model addTo(Model model, UnrelatedData data, Settings settings) {
+    /** Adds the pass, and the settings of all passes, to a model with a network and a topic model, and leaves both as they are. */
+    public static Model addTo(Model base, UnrelatedData data, Settings settings) {
+        Model model = NetworkRows.withPassSettings(base, passSettings(settings));
         Map<String, String> manifest = new TreeMap<>(model.manifest());
         data.hashes().forEach((file, hash) -> manifest.put("unrelated.sha256." + file, hash));
         UnrelatedModel unrelated = new UnrelatedTraining(model, settings).fit(data.texts(), manifest);
         return NetworkRows.withUnrelated(model, unrelated).withManifest(manifest);
+    }
+
+    private static PassSettings passSettings(Settings settings) {
+        return PassSettings.of(Stream.of(PassSetting.values())
+                .filter(setting -> setting != PassSetting.REMOVES_UNRELATED)
+                .collect(Collectors.toMap(PassSetting::key, setting -> settings.number("passes." + setting.key()))));
     }
 
     private UnrelatedModel fit(List<Text> texts, Map<String, String> manifest) {
@@ -78,21 +93,23 @@ public final class UnrelatedTraining {
             heldOut.forEach(text -> addSingleParagraphs(text, weights));
         });
         Regression article = inArticle.fit(settings, manifest);
+        Regression transferred = article.plus(settings.number("unrelated.other-languages.article.offset"));
         return new UnrelatedModel(
                 content.fit(text -> true),
-                article,
-                article.plus(settings.number("unrelated.cautious.offset")),
-                singleNotice.fit(settings, manifest),
-                Optional.of(singleTopic.fit(settings, manifest)),
-                settings.list("unrelated.languages"));
+                english.fit(article, settings, manifest),
+                otherLanguages.canFit()
+                        ? Optional.of(otherLanguages.fit(transferred, settings, manifest))
+                        : Optional.empty(),
+                settings.list("unrelated.languages"),
+                Optional.empty());
     }
 
+    /** Only English has enough real spam. In other languages, a regression would learn to recognize model-written text. */
     private void addArticles(List<Text> texts, ContentWeights weights) {
         Insertions insertions = new Insertions(texts, settings, random);
         StoryInputs inputs = new StoryInputs(weights, vectors, words);
-        List<String> languages = settings.list("unrelated.languages");
         for (Text text : texts) {
-            if (text.isEnglish() || languages.contains(text.language())) {
+            if (text.isEnglish()) {
                 insertions.variants(text).forEach(variant -> addArticle(variant, inputs));
             }
         }
@@ -116,32 +133,30 @@ public final class UnrelatedTraining {
                     || random.nextDouble() < SINGLE_LINES / text.lines().size();
             // Without its article, a digression is neither story nor spam.
             if (isDrawn && line.kind() != Kind.DIGRESSION) {
-                addSingleParagraph(line, text.subject(), weights);
+                addSingleParagraph(line, text, weights);
             }
         }
     }
 
-    /** Includes the short lines in other languages that pass for English. */
-    private void addSingleParagraph(Line line, Subject subject, ContentWeights weights) {
+    /** A short line in another language may pass for English, and then counts as English. */
+    private void addSingleParagraph(Line line, Text text, ContentWeights weights) {
         Article alone = Article.of("", List.of(line.text()));
         Verdict verdict = classifier.classify(alone).get(0);
         Topic topic = classifier.topic(alone).orElseThrow();
-        if (verdict.basis().isUnreadable()
-                || verdict.basis() == Basis.LANGUAGE_NEUTRAL
-                || topic.probability().isEmpty()) {
-            return;
-        }
         page.open(alone, Tokenizer.standard());
         words.read(page, 0, 0);
         Inputs inputs = new Inputs();
-        inputs.describe(words, page.length(0), weights);
-        inputs.setProbability(Evidence.NETWORK_SCORE, verdict.probability(NewsExamples.SPAM));
-        inputs.setProbability(Evidence.TOPIC_SCORE, topic.probability().getAsDouble());
-        if (line.kind() != Kind.ADVERTISEMENT) {
-            singleNotice.add(inputs, line.kind() == Kind.NOTICE, 1);
-        }
-        if (topic.status() != Topic.Status.OFF_TOPIC && (line.kind().isSpam() || subject == Subject.GEOPOLITICS)) {
-            singleTopic.add(inputs, line.kind().isSpam(), 1);
+        if (verdict.basis().isUnreadable() || verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
+            if (settings.list("unrelated.languages").contains(text.language())) {
+                inputs.describe(words, StoryInputs.length(page, 0), weights);
+                inputs.setProbability(Evidence.TOPIC_SCORE, topic.probability().orElse(0.5));
+                otherLanguages.add(inputs, line.kind(), text.subject(), topic);
+            }
+        } else if (topic.probability().isPresent()) {
+            inputs.describe(words, page.length(0), weights);
+            inputs.setProbability(Evidence.NETWORK_SCORE, verdict.probability(NewsExamples.SPAM));
+            inputs.setProbability(Evidence.TOPIC_SCORE, topic.probability().getAsDouble());
+            english.add(inputs, line.kind(), text.subject(), topic);
         }
     }
 }
