@@ -129,7 +129,8 @@ class PassesTest {
         Model model = ParagraphClassifier.builtIn().model();
         Article article = ParagraphSplitter.split("a", OFF_TOPIC);
         UnitTable filtered = model.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
-        UnitTable unfiltered = model.anySubject().pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        Model withoutTopic = model.anySubject().keepUnrelated(); // that pass needs the topic too
+        UnitTable unfiltered = withoutTopic.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         assertThat(filtered.topic().status()).isEqualTo(Topic.Status.OFF_TOPIC);
         assertThat(unfiltered.hasTopic()).as("the topic is computed on request").isFalse();
         assertThat(filtered.size()).isEqualTo(3);
