@@ -110,12 +110,14 @@ class SingleTextFitTest {
     }
 
     @Test
-    void untaughtLanguageIsLabelledButNotDropped() {
-        Verdict verdict = ParagraphClassifier.of(taught.model().with(DecisionPolicy.STANDARD))
-                .classifyText("Скидки до 70% на зимнюю обувь только до конца недели.");
+    void untaughtLanguageIsDroppedOnlyIfTheBuiltInModelSupportsIt() {
+        ParagraphClassifier classifier = ParagraphClassifier.of(taught.model().with(DecisionPolicy.STANDARD));
+        Verdict russian = classifier.classifyText("Скидки до 70% на зимнюю обувь только до конца недели.");
+        Verdict korean = classifier.classifyText("지금 주문하시면 겨울 신발 70% 할인에 무료 배송 혜택까지 드립니다.");
 
-        assertThat(verdict.label()).isEqualTo("spam");
-        assertThat(verdict.decision()).isEqualTo(Decision.REVIEW);
+        assertThat(russian.decision()).isEqualTo(Decision.DROP);
+        assertThat(korean.label()).isEqualTo("spam");
+        assertThat(korean.decision()).isEqualTo(Decision.REVIEW);
     }
 
     @Test
