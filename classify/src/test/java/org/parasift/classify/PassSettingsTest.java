@@ -43,6 +43,13 @@ class PassSettingsTest {
     }
 
     @Test
+    void aLabelledAnswerIsProtectedLikeAQuotation() {
+        ArticleCleaner cleaner = cleaner(with(PassSetting.ANSWER, 0));
+
+        assertThat(reasons(cleaner, article(QUESTION, "A: " + ADVERT))).isEmpty();
+    }
+
+    @Test
     void aQuotedNameIsNoQuotation() {
         ArticleCleaner cleaner = cleaner(with(PassSetting.QUOTED_NAME, 0));
 

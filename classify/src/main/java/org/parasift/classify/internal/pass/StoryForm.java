@@ -147,16 +147,16 @@ final class StoryForm {
         return OPENING_MARKS.indexOf(text(position).charAt(0)) >= 0;
     }
 
-    /** Returns whether the previous paragraph introduces that one with a colon. */
+    /** Returns whether a label such as "A:" introduces that paragraph, or the previous one does with a colon. */
     boolean isIntroduced(int position) {
-        return followsStory(position)
-                && (text(position - 1).endsWith(":") || text(position - 1).endsWith("："));
+        String previous = followsStory(position) ? text(position - 1) : "";
+        boolean hasLabel = ANSWER_LABEL.matcher(text(position)).lookingAt();
+        return hasLabel || previous.endsWith(":") || previous.endsWith("：");
     }
 
     /** Returns whether that paragraph answers a question of an interview or an explainer. A headline is no such question. */
     boolean isAnswer(int position) {
-        return ANSWER_LABEL.matcher(text(position)).lookingAt()
-                || (position > 1 && followsStory(position) && isQuestion(text(position - 1)));
+        return position > 1 && followsStory(position) && isQuestion(text(position - 1));
     }
 
     private static boolean isQuestion(String text) {
