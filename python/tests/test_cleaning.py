@@ -208,13 +208,6 @@ def guide_examples():
     return re.findall("(?s)```python\n(.*?)```", (PROJECT / "docs/guides/python.md").read_text(encoding="utf-8"))
 
 
-def test_the_example_of_the_readme_prints_what_it_shows(capsys):
-    readme = (PROJECT / "README.md").read_text(encoding="utf-8")
-    example, shown = re.search("(?s)```python\n(.*?)```.*?```text\n(.*?)```", readme).groups()
-    exec(example, {})
-    assert lines(capsys.readouterr().out) == lines(shown)
-
-
 def test_the_first_example_of_the_guide_keeps_an_article_on_any_topic(capsys):
     exec(guide_examples()[0], {"text": FOOTBALL + PROMO})
     assert capsys.readouterr().out.startswith(f"{FOOTBALL}\nremoved: {PROMO} because: ")

@@ -72,7 +72,7 @@ public final class DocFiles {
             Files.writeString(file, Files.readString(file).replaceAll("(?m)^((?:[^,]*,){3})(?:[^,]*,){3}", "$1"));
         }
         Files.copy(here.resolve("anna.csv"), here.resolve("ben.csv"), StandardCopyOption.REPLACE_EXISTING);
-        for (String name : List.of("topics", "texts", "newsgroups-train", "newsgroups-test")) {
+        for (String name : List.of("topics", "texts")) {
             Files.writeString(here.resolve(name + ".csv"), table(random, false, 12));
         }
         Files.writeString(here.resolve("fresh.csv"), table(random, true, 100)); // as many as tune needs for a promise

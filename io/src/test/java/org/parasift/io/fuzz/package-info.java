@@ -1,4 +1,4 @@
-/** Fuzz tests of the readers. Every build replays their seed inputs; docs/internals/reliability.md shows how to generate more. */
+/** Fuzz tests of the readers. Every build replays their seed inputs; CONTRIBUTING.md shows how to generate more. */
 @NullMarked
 package org.parasift.io.fuzz;
 

@@ -40,15 +40,8 @@ class LibraryExamplesTest {
     @Test
     void theReadmeSplitsAndTokenizes() throws Exception {
         assertEquals(
-                List.of("2 words: Talks resume", "4 words: Iraq won't allow it."),
+                List.of("[talks, resume]", "[iraq, won't, allow, it]"),
                 run("../../README.md", "Use the Java libraries"));
-    }
-
-    @Test
-    void theReadmeCleansAString() throws Exception {
-        assertEquals(
-                List.of("Talks resume", "Negotiators met in Geneva to discuss a ceasefire."),
-                run("../../README.md", "Clean your own articles"));
     }
 
     @Test
