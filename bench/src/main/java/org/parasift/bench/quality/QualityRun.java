@@ -19,6 +19,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.LabelFiles;
 import org.parasift.train.news.NewsData;
+import org.parasift.train.news.internal.development.DevelopmentComparison;
 
 /**
  * Scores the built-in model on articles and pages that it was not trained on, and on its training data.
@@ -61,6 +62,10 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
         tables.addAll(training.otherLanguages(hashes));
         tables.add(variants.rules());
         tables.add(spliced(articles, classifier));
+        if (Files.exists(folder.resolve(DevelopmentComparison.UNRELATED))) {
+            progress.accept("advertisements and soft news");
+            tables.add(UnrelatedTable.of(folder, seed));
+        }
         tables.add(UnseenData.seeds(CorpusReader.readSeeds(seeds)));
         Path pageFile = folder.resolve("pages-eval.csv");
         if (Files.exists(pageFile)) {

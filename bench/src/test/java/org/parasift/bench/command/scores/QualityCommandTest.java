@@ -93,6 +93,21 @@ class QualityCommandTest {
     }
 
     @Test
+    @Tag("ci")
+    void advertisementsAreScoredWithAndWithoutThePass(@TempDir Path folder) throws IOException {
+        Path data = data(folder.resolve("data"));
+        Files.writeString(Files.createDirectory(data.resolve("unrelated")).resolve("development.jsonl.xz"), """
+                {"set": "typed", "lines": [\
+                ["India and China agreed on Monday to withdraw troops from their disputed border.", "story"],\
+                ["The foreign ministers said that military commanders would meet again in June.", "story"],\
+                ["The reality star flaunted her engagement ring in a glamorous Instagram selfie.", "unrelated"],\
+                ["Both governments have deployed thousands of soldiers since the clashes of 2020.", "story"]]}
+                """);
+        tables("quality", data);
+        assertThat(out.toString()).contains("| unrelated removed | 100.0 | 0.0 |", "| story kept | 100.0 | 100.0 |");
+    }
+
+    @Test
     void theAblationOptionGivesTheRowsOfCosts(@TempDir Path folder) throws IOException {
         Path data = data(folder.resolve("data"));
         JsonNode rows = tables("costs", data).get(0).get("rows");

@@ -31,6 +31,9 @@ import org.parasift.train.topic.TopicData;
  */
 public record DevelopmentComparison(
         List<SetResult> sets, List<SpeedComparison> speed, List<Skipped> skipped, Notices notices) {
+    /** The file of advertisements and soft news, relative to the data folder. */
+    public static final String UNRELATED = "unrelated/development.jsonl.xz";
+
     private static final ParagraphSet FRESH =
             new ParagraphSet("English articles", "fresh-articles.csv", Rows.UNLICENSED);
     private static final ParagraphSet ENGLISH_SITES =
@@ -54,7 +57,7 @@ public record DevelopmentComparison(
                     new StorySet(
                             "Translated news", "languages/ntrex-dev.jsonl.xz", "document", 4, List.of(Layout.AS_FOUND)),
                     new GenreSet("genres.jsonl.xz"),
-                    new UnrelatedSet("unrelated/development.jsonl.xz"),
+                    new UnrelatedSet(UNRELATED),
                     new MovedNoticeSet(FRESH),
                     new MovedNoticeSet(ENGLISH_SITES),
                     new MovedNoticeSet(OTHER_LANGUAGES),
@@ -130,6 +133,11 @@ public record DevelopmentComparison(
         }
         List<SpeedComparison> speed = time(plan.workloads, folder, models, skipped::add, progress);
         return new DevelopmentComparison(results, speed, List.copyOf(skipped), notices);
+    }
+
+    /** Scores both models on {@link #UNRELATED} only. */
+    public static List<SetResult> scoreUnrelated(Path folder, ModelPair models, long seed) throws IOException {
+        return new UnrelatedSet(UNRELATED).compare(folder, models, seed, new Notices());
     }
 
     /**
