@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -53,7 +54,7 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
         List<Decisions> base = score(halves, half -> anyTopic);
         List<List<Object>> rows = new ArrayList<>();
         rows.add(row("no training", "built-in --any-topic", base, base));
-        List<Decisions> tuned = base;
+        List<String> curve = new ArrayList<>();
         for (int size : sizes) {
             long articles = Math.round(halves.stream()
                     .mapToInt(half -> Math.min(size, half.articles().size()))
@@ -61,7 +62,8 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
                     .orElseThrow());
             String group = articles + " articles";
             progress.accept(group);
-            tuned = score(halves, half -> tuner.fit(half.train(size)));
+            List<Decisions> tuned = score(halves, half -> tuner.fit(half.train(size)));
+            curve.add(String.format(Locale.ROOT, "%.3f with %s", f1(tuned).getAverage(), group));
             rows.add(row(group, TableValue.strong("fine-tuned"), tuned, base));
             rows.add(row(group, "from scratch", score(halves, half -> fromScratch(half.train(size))), base));
         }
@@ -75,8 +77,8 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
         String input = unseen.articles().size() + " articles, " + splits + " random splits";
         return new ScoreReport("learning-curve", "Learning curve", List.of(table), unseen.hashes(), input)
                 .withFinding(
-                        "Fine-tuning raises spam F1 on held-out sites from %.3f to %.3f.",
-                        f1(base).getAverage(), f1(tuned).getAverage());
+                        "Spam F1 on held-out sites is %.3f without training. Fine-tuning gives %s.",
+                        f1(base).getAverage(), String.join(", ", curve));
     }
 
     private static Halves halves(Split split, int seed) {

@@ -16,8 +16,8 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * How fast does the built-in model classify articles? Measures the whole path from text to probability, and feature
- * extraction alone.
+ * How fast does the built-in model classify articles? Measures the whole path from text to probability, and the
+ * extraction of the dense features that tree models read. {@link NetworkBench} times the steps of the network.
  */
 @State(Scope.Thread)
 @Label(value = "How fast does the built-in model classify articles?", items = "tokens")
@@ -76,7 +76,7 @@ public class BuiltInBench {
 
     /** Extracts the dense features and counts those that are not zero. */
     @Benchmark
-    @Label(value = "Parasift, feature extraction only", ours = true)
+    @Label(value = "Parasift, dense features of tree models only", ours = true)
     public long parasiftColumns(Counters work) {
         long filled = 0;
         for (Article article : articles) {

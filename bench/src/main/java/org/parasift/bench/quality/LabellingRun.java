@@ -49,6 +49,9 @@ public record LabellingRun(Path folder, int splits, int draws) {
     /** Articles that are labelled between two looks at the adapted model. */
     private static final int STEP = 5;
 
+    private static final String METHOD = "By default, this benchmark trains and adapts a tree model."
+            + " `bench learning-curve` measures the built-in network.";
+
     private static final int TEST_SHARE = 3;
     private static final long SEED = 1;
 
@@ -205,7 +208,7 @@ public record LabellingRun(Path folder, int splits, int draws) {
         }
         String head = "labelled articles | F1, chosen | F1, random | F1, twice as many random | precision, chosen"
                 + " | precision, random | precision, twice as many random | goal reached";
-        return new Table("Chosen or at random", "", head, rows);
+        return new Table("Chosen or at random", METHOD, head, rows);
     }
 
     private static Table ends(List<Split> splits) {

@@ -23,6 +23,8 @@ public record Table(
     /** Longer cells make their column wrap on narrow screens. */
     private static final int SHORT_CELL = 24;
 
+    private static final String NO_ROWS = "There are none.";
+
     public Table {
         head = List.copyOf(head);
         rows = rows.stream().map(List::copyOf).toList();
@@ -114,6 +116,9 @@ public record Table(
         if (!text.isEmpty()) {
             page.append(Markup.markdown(text)).append("\n\n");
         }
+        if (rows.isEmpty()) {
+            return page.append(NO_ROWS + "\n").toString();
+        }
         page.append(image);
         line(page, head.stream().map(name -> TableValue.of(name).markdown()).toList());
         for (int column = 0; column < head.size(); column++) {
@@ -135,6 +140,9 @@ public record Table(
         StringBuilder page = new StringBuilder("<h2>" + Html.escape(title) + "</h2>\n");
         for (String paragraph : text.split("\n\n", -1)) {
             page.append(Markup.paragraph("<p>", paragraph));
+        }
+        if (rows.isEmpty()) {
+            return page.append(Markup.paragraph("<p>", NO_ROWS)).toString();
         }
         chart.ifPresent(bars -> page.append(bars.html()));
         page.append("<div class=\"scroll\" tabindex=\"0\"><table class=\"results\">\n<thead>");

@@ -19,7 +19,7 @@ import org.parasift.token.Tokens;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * How fast is English news converted to hashes of case-folded words, as a classifier needs them? Lucene is measured
+ * How fast is English text converted to hashes of case-folded words, as a classifier needs them? Lucene is measured
  * with the 32-bit String hash, which is the cheapest, and with a common 64-bit hash. The hashCode of its term attribute
  * is unsuitable because it includes the offsets.
  */

@@ -20,7 +20,7 @@ import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
-/** How fast is each form of the token API on the same English news? */
+/** How fast is each form of the token API on the same English text? */
 @State(Scope.Thread)
 @Label("How fast is each form of the token API?")
 public class ShapesBench {

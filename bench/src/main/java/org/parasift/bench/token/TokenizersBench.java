@@ -16,11 +16,11 @@ import org.tribuo.util.tokens.impl.SplitPatternTokenizer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * How fast do JVM tokenizers split English news into words? Each call tokenizes one paragraph on one thread and reads
+ * How fast do JVM tokenizers split English text into words? Each call tokenizes one paragraph on one thread and reads
  * the offsets of every token. {@link TokenizerAdapter} documents any extra work that a library does.
  */
 @State(Scope.Thread)
-@Label("How fast are JVM tokenizers on English news?")
+@Label("How fast are JVM tokenizers on English text?")
 public class TokenizersBench {
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
 

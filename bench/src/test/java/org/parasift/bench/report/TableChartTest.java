@@ -20,6 +20,13 @@ class TableChartTest {
     }
 
     @Test
+    void tableWithoutRowsIsASentence() {
+        Table table = new Table("Errors", "The texts that were lost.", "Page | Scraper", List.of());
+        assertThat(table.markdown()).endsWith("There are none.\n").doesNotContain("|");
+        assertThat(table.html()).contains("There are none.").doesNotContain("<table");
+    }
+
+    @Test
     void axisSelectsTheUnitWhateverTheNameOfTheColumn() {
         List<List<Object>> rows = List.of(
                 List.of("estimate", TableValue.percent(new Estimate(0.5, 0.25, 0.75))),

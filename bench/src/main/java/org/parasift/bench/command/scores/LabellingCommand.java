@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 /** Measures the benefit of the suggested labelling order. */
 @Command(
         name = "labelling",
-        description = "Compares the article order of parasift label with a random order, by adapting a model to"
-                + " the labels in articles-dev.csv.",
+        description = "Compares the article order of parasift label with a random order, by adapting a tree"
+                + " model to the labels in articles-dev.csv. For the built-in network, see learning-curve.",
         footer = {
             "  parasift bench labelling --data DIR",
             "  parasift bench labelling --data DIR --model unseen.psm --splits 20"
