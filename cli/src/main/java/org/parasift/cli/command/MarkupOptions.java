@@ -22,7 +22,7 @@ public final class MarkupOptions {
     @Option(
             names = "--text-only",
             description = "Ignore the markup of web pages and classify their text (the default with -m, except for"
-                    + " fine-tuned models and those from train-topic).")
+                    + " models derived from the built-in one).")
     private boolean textOnly;
 
     @Option(

@@ -301,6 +301,11 @@ public final class ModelOption {
         return new TemplateCoverage(String.valueOf(templateFile), templates);
     }
 
+    /** Prepares a changed copy of the model for a file, which must ask for the markup model that built-in implies. */
+    public Model keepingMarkup(Model changed) {
+        return isBuiltIn() ? changed.withBuiltInMarkup() : changed;
+    }
+
     /** Reads a model that can be adapted to a site. */
     public Model readNews(Console console) throws IOException {
         Model read = read(console);

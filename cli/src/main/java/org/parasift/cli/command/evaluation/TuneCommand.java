@@ -192,7 +192,7 @@ public final class TuneCommand extends BaseCommand {
         } else if (output != null) {
             Model tuned = RemovalPredictions.withThresholds(old, tuning.policy())
                     .withManifest(manifest(old, corpus, tuning, promised));
-            ModelOption.write(console, tuned, output);
+            ModelOption.write(console, model.keepingMarkup(tuned), output);
             wrote = output.toString();
         }
         String text = TuningText.of(corpus, evaluation, tuning, own.isPresent(), known)

@@ -102,7 +102,7 @@ public final class TrainTopicCommand extends BaseCommand {
         check(recall > 0 && recall < 1, "--recall " + recall + " (expected above 0 and below 1)");
         check(topic == null || !topic.isBlank(), "--topic requires a name");
         ModelOption base = new ModelOption(model);
-        Model news = base.isBuiltIn() ? base.readNews(console).withBuiltInMarkup() : base.readNews(console);
+        Model news = base.keepingMarkup(base.readNews(console));
         String stem = String.valueOf(output.getFileName()).replaceFirst("\\.psm$", "");
         String name = topic != null ? topic : OptionValues.isDash(output) || stem.equals("topic") ? "your topic" : stem;
         List<TopicExample> examples = new ArrayList<>();

@@ -1,0 +1,36 @@
+package org.parasift.cli.command.evaluation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.cli.Run;
+
+/** A tuned model reads web pages as the original does. */
+class TunedMarkupTest {
+    @TempDir
+    Path root;
+
+    @Test
+    void theBuiltInModelKeepsItsMarkupModel() throws IOException {
+        assertThat(tune("built-in").usesMarkup()).isTrue();
+    }
+
+    @Test
+    void aModelFromScratchGetsNone() throws IOException {
+        Path linear = root.resolve("linear.psm");
+        Run.in(root, "", "train", Run.SEEDS, "--recipe=words", "-o", linear).succeeded();
+        assertThat(tune(linear.toString()).usesMarkup()).isFalse();
+    }
+
+    private Model tune(String model) throws IOException {
+        Path tuned = root.resolve("tuned.psm");
+        Run.in(root, "", "tune", Run.SEEDS, "-m", model, "--min-kept=0.9", "--anyway", "-o", tuned)
+                .succeeded();
+        return ModelFile.read(tuned);
+    }
+}
