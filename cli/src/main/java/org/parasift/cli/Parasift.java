@@ -26,6 +26,8 @@ import org.parasift.train.io.Suggestion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -144,8 +146,19 @@ public final class Parasift {
         String likely = Suggestion.question(Suggestion.of(
                 typed, isVerb ? verb.subcommands().keySet() : verb.optionsMap().keySet()));
         console.complain((isVerb && !typed.isEmpty() ? "no command '" + typed + "'" : asDocumented(e)) + " (" + likely
-                + "try 'parasift" + (verb.parent() == null ? "" : " " + verb.name()) + " --help')");
+                + standardInputHint(e) + "try 'parasift" + (verb.parent() == null ? "" : " " + verb.name())
+                + " --help')");
         return ExitCode.WRONG_USAGE;
+    }
+
+    /** Mentions {@code -} if the help of a missing parameter offers it. */
+    private static String standardInputHint(ParameterException e) {
+        boolean acceptsDash = e instanceof MissingParameterException missing
+                && missing.getMissing().stream()
+                        .filter(ArgSpec::isPositional)
+                        .anyMatch(parameter ->
+                                String.join(" ", parameter.description()).contains("- for standard input"));
+        return acceptsDash ? "use - for standard input, or " : "";
     }
 
     /** Picocli calls an option by its longest name, which may be an older alias of the first one. */

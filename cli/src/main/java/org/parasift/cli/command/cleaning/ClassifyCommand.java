@@ -3,16 +3,21 @@ package org.parasift.cli.command.cleaning;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
 import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.Verdict;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.LineRun;
+import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
@@ -66,6 +71,7 @@ public final class ClassifyCommand extends ArticleCommand {
     private boolean segments;
 
     private final SplitRows splitRows = new SplitRows();
+    private final LongAdder doubtfulTopics = new LongAdder();
 
     @Override
     protected void run() throws IOException {
@@ -112,6 +118,7 @@ public final class ClassifyCommand extends ArticleCommand {
         out.flush();
         run.sum();
         coverage.warn(console);
+        tellDoubtfulTopics();
         outcomes.tellLanguages(console);
         outcomes.tellUnchecked(console, classifier.model());
         splitRows.warn(console, classifier.model().labels());
@@ -160,7 +167,22 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         CleanedArticle result = text.clean(cleaner);
         outcomes.count(result);
+        if (result.verdicts().stream().anyMatch(ClassifyCommand::isReviewedForTopic)) {
+            doubtfulTopics.increment();
+        }
         return details ? detailedRecords().predictions(text, result, unit()) : records.of(text, result, unit());
+    }
+
+    private static boolean isReviewedForTopic(Verdict verdict) {
+        return verdict.decision() == Decision.REVIEW && verdict.basis() == Basis.SUBJECT;
+    }
+
+    /** Text and JSON output show a doubtful topic, but a table has no column for it. */
+    private void tellDoubtfulTopics() {
+        if (doubtfulTopics.sum() > 0 && (to == PredictionFormat.CSV || to == PredictionFormat.TSV)) {
+            console.say("review    " + Figures.count(doubtfulTopics.sum(), "article")
+                    + " may be off-topic, so even on-topic paragraphs are marked REVIEW (--to text shows which)");
+        }
     }
 
     private PredictionUnit unit() {

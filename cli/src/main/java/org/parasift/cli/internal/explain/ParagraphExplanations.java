@@ -81,7 +81,7 @@ public final class ParagraphExplanations {
         // A single paragraph that passes the topic filter can still get its score from the topic.
         boolean passesFilter = topic.isPresent() && topic.get().status() != Topic.Status.OFF_TOPIC;
         ParagraphClassifier explained = passesFilter ? configured : own;
-        Map<Paragraph, String> reasons = classifier.model().removesUnrelated()
+        Map<Paragraph, String> reasons = hasNetwork(classifier.model())
                 ? removalReasons(ArticleCleaner.of(explained).wholeLines().clean(article))
                 : Map.of();
         List<Verdict> unfiltered = own.classify(article);
@@ -107,6 +107,11 @@ public final class ParagraphExplanations {
             }
         }
         return text.toString();
+    }
+
+    /** The features of a linear model or of trees are the reason themselves. */
+    private static boolean hasNetwork(Model model) {
+        return model.canBeFineTuned() && model.trees().isEmpty();
     }
 
     private static Map<Paragraph, String> removalReasons(CleanedArticle cleaned) {

@@ -80,18 +80,8 @@ public record DetailedRecords(String dropLabel) {
         }
         return switch (verdict.decision()) {
             case KEEP -> "unlikely to be boilerplate";
-            case REVIEW -> reasonToReview(verdict);
+            case REVIEW -> PredictionRecords.reasonToReview(verdict).orElse("may be boilerplate");
             case DROP -> "too little of the article would remain";
-        };
-    }
-
-    private static String reasonToReview(Verdict verdict) {
-        return switch (verdict.basis()) {
-            case SUBJECT -> "article may be off-topic";
-            case UNKNOWN_LANGUAGE -> "unknown language";
-            case WRONG_CHARSET -> "wrong charset";
-            case UNKNOWN_WORDS -> "no known words";
-            default -> "may be boilerplate";
         };
     }
 

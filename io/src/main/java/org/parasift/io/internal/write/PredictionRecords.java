@@ -169,7 +169,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
                 .orElse(0);
         for (Row row : rows) {
             Verdict verdict = row.verdict();
-            String reason = row.rule();
+            String reason = row.rule().isEmpty() ? reasonToReview(verdict).orElse("") : row.rule();
             String index = verdict.paragraph().index() + (unit == PredictionUnit.SEGMENT ? "." + row.segment() : "");
             lines.append(" ".repeat(Math.max(1, 5 - index.length())))
                     .append(index)
@@ -185,6 +185,20 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
                     .append('\n');
         }
         return lines.append('\n').toString();
+    }
+
+    /** Returns why a paragraph is marked for review, if the cause is not its probability. */
+    static Optional<String> reasonToReview(Verdict verdict) {
+        if (verdict.decision() != Decision.REVIEW) {
+            return Optional.empty();
+        }
+        return switch (verdict.basis()) {
+            case SUBJECT -> Optional.of("article may be off-topic");
+            case UNKNOWN_LANGUAGE -> Optional.of("unknown language");
+            case WRONG_CHARSET -> Optional.of("wrong charset");
+            case UNKNOWN_WORDS -> Optional.of("no known words");
+            default -> Optional.empty();
+        };
     }
 
     private static String labels(List<Row> rows) {
