@@ -108,6 +108,22 @@ class LabelPageTest {
     }
 
     @Test
+    void aDoubtfulSuggestionHasTheColourOfDoubt() throws IOException, InterruptedException {
+        try (Served served =
+                        Served.start(folder.resolve("labels.csv"), articles().subList(0, 1));
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 1100, 740)) {
+            browser.await("document.querySelectorAll('.paragraph').length === 3");
+            for (String label : List.of("on-topic", "spam")) {
+                browser.value("Object.assign(suggestion(article.paragraphs[1]), { doubt: true, proposed: '" + label
+                        + "' }) && draw(1)");
+                assertThat(browser.value("getComputedStyle(document.querySelector('#p1 .note strong')).color"))
+                        .isEqualTo(
+                                browser.value("getComputedStyle(document.querySelector('#p1.doubt')).borderLeftColor"));
+            }
+        }
+    }
+
+    @Test
     void rapidKeysAndClicksApplyInOrder() throws IOException, InterruptedException {
         Path labels = folder.resolve("labels.csv");
         try (Served served = Served.start(labels, articles().subList(0, 1));
