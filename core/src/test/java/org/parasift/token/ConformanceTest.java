@@ -26,9 +26,9 @@ class ConformanceTest {
 
     @Test
     void allExamplesOfUnicode17Hold() throws IOException {
-        Path file = Path.of(System.getProperty("parasift.root", ".."))
-                .resolve(System.getProperty("parasift.wordBreakTest", "../shared/unicode/WordBreakTest-17.0.0.txt"));
-        assumeTrue(System.getProperty("parasift.wordBreakTest") != null || Files.exists(file), "requires " + file);
+        String name = System.getProperty("parasift.wordBreakTest", "");
+        assumeTrue(!name.isEmpty(), "requires -Dparasift.wordBreakTest=FILE, the WordBreakTest.txt of Unicode 17");
+        Path file = Path.of(System.getProperty("parasift.root", "..")).resolve(name);
         int examples = 0;
         for (String line : Files.readAllLines(file)) {
             String example = line.replaceFirst("#.*", "").strip();

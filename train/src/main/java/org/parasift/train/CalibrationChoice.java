@@ -91,11 +91,6 @@ record CalibrationChoice(
         return new CalibrationChoice(CalibrationMethod.NONE, Calibration.NONE, heldOut, reason);
     }
 
-    /** Returns the calibrated predictions of all folds. */
-    List<Prediction> predictions() {
-        return join(folds, -1);
-    }
-
     /** Describes the method and the reason in one line. */
     String text() {
         return method.text() + ": " + reason;

@@ -38,8 +38,8 @@ class DeprecatedTreeTrainingTest {
         assumeXGBoost();
         Path data = BuiltInTrainingFiles.data(folder.resolve("data"));
         NewsFolds folds = NewsFolds.bySite(NewsDataReader.read(data, labels()), 2, 1);
-        Settings settings =
-                Settings.read(Files.writeString(folder.resolve("small.properties"), BuiltInTrainingFiles.SMALL_TREES));
+        Settings settings = Settings.read(
+                Files.writeString(folder.resolve("small.properties"), BuiltInTrainingFiles.SMALL_TREES), warning -> {});
         StageCache cache = StageCache.in(Optional.empty(), message -> {});
 
         List<Model> models = BuiltInTraining.variants(folds, settings, cache).models(settings);

@@ -279,7 +279,7 @@ class RetrainingTest {
         Function<String, Model> models = BuiltInTraining.heldOutModels(
                 shared.resolve("data"),
                 shared.resolve("train/labels"),
-                Settings.read(settings),
+                Settings.read(settings, warning -> {}),
                 Optional.of(shared.resolve("cache")),
                 line -> {});
         List<Model> distinct = List.of("a.org", "b.org", "c.org", "d.org", "e.org", "f.org").stream()

@@ -75,13 +75,9 @@ public final class Settings {
     /**
      * Reads a properties file whose entries override the defaults.
      *
+     * @param warnings is told about the keys that no longer apply to the built-in models
      * @throws InputException if a key is unknown or repeated, or a value is invalid
      */
-    public static Settings read(Path file) throws IOException {
-        return read(file, warning -> {});
-    }
-
-    /** Does the same, and warns about the keys that no longer apply to the built-in models. */
     public static Settings read(Path file, Consumer<String> warnings) throws IOException {
         String name = file.toString();
         SortedMap<String, String> values = new TreeMap<>(DEFAULTS.values);

@@ -21,7 +21,7 @@ class SettingsTest {
     private Path folder = Path.of("");
 
     private Settings read(String text) throws IOException {
-        return Settings.read(Files.writeString(folder.resolve("my.properties"), text));
+        return Settings.read(Files.writeString(folder.resolve("my.properties"), text), warning -> {});
     }
 
     @Test

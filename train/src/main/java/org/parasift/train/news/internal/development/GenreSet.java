@@ -3,12 +3,10 @@ package org.parasift.train.news.internal.development;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.parasift.train.io.Notices;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.development.CleanedTexts.Damage;
 import org.parasift.train.news.internal.development.CleanedTexts.Text;
@@ -16,7 +14,7 @@ import org.parasift.train.news.internal.measures.Retention;
 import org.parasift.train.news.internal.measures.StoryCounter.Counts;
 
 /** Unlabelled texts that are almost entirely story, with one result per genre. They are resampled by article. */
-record GenreSet(String file) implements DevelopmentSet {
+record GenreSet(String file) implements GroupedSet<GenreSet.Story> {
     static final Damage DAMAGE = new Damage(GenreSet::isDamaged, "emptied texts", text -> text.storyKept() < 0.1);
 
     /** A short post may lose a date or a sign-off without being damaged. */
@@ -25,31 +23,20 @@ record GenreSet(String file) implements DevelopmentSet {
     private static final Pattern LINE_BREAK = Pattern.compile("\\R");
     private static final Pattern WHITESPACE = Pattern.compile("(?U)\\s+");
 
-    private record Story(String id, String text, Counts characters) {}
+    record Story(String id, String text, Counts characters) {}
 
     @Override
-    public List<String> files() {
-        return List.of(file);
+    public SetResult score(String genre, List<Story> stories, ModelPair models, TrainingOverlap overlap, long seed) {
+        List<Text> cleaned = stories.parallelStream()
+                .map(story -> Text.clean(story.id, story.id, story.text, story.characters, GenreSet::count, models))
+                .toList();
+        CleanedTexts texts = new CleanedTexts(cleaned, DAMAGE);
+        Metric kept = texts.storyKept("characters kept", seed);
+        return texts.result("Genre, " + genre, file, "article", overlap, List.of(kept), seed);
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
-        Map<String, String> hashes = new HashMap<>();
-        Map<String, List<Story>> genres = read(folder.resolve(file), hashes);
-        TrainingOverlap overlap = TrainingOverlap.ofFile(hashes, models);
-        List<SetResult> results = new ArrayList<>();
-        genres.forEach((genre, stories) -> {
-            List<Text> cleaned = stories.parallelStream()
-                    .map(story -> Text.clean(story.id, story.id, story.text, story.characters, GenreSet::count, models))
-                    .toList();
-            CleanedTexts texts = new CleanedTexts(cleaned, DAMAGE);
-            Metric kept = texts.storyKept("characters kept", seed);
-            results.add(texts.result("Genre, " + genre, file, "article", overlap, List.of(kept), seed));
-        });
-        return results;
-    }
-
-    private static Map<String, List<Story>> read(Path path, Map<String, String> hashes) throws IOException {
+    public Map<String, List<Story>> read(Path path, Map<String, String> hashes) throws IOException {
         Map<String, List<Story>> genres = new TreeMap<>();
         JsonLines.read(path, List.of("id", "genre", "text"), hashes, (json, line) -> {
             String text = json.path("text").asText();

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.io.Notices;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.development.ChangedDecisions.Unit;
 import org.parasift.train.news.internal.development.Metric.Kind;
@@ -24,42 +22,31 @@ import org.parasift.train.news.internal.development.Metric.Kind;
  * Articles and single paragraphs whose lines are in groups, such as {@code unrelated} and {@code digression}. They are
  * cleaned with the topic filter, and resampled by article. A line counts as kept only if all of it is.
  */
-record UnrelatedSet(String file) implements DevelopmentSet {
+record UnrelatedSet(String file) implements GroupedSet<UnrelatedSet.Text> {
     private static final String NOTICES = "notice, teaser";
 
     /** The groups that should be removed. The others are story, and a line without a group is not scored. */
     private static final Set<String> SPAM = Set.of("unrelated", "spam", NOTICES);
 
-    private record Text(Article article, List<String> groups) {}
+    record Text(Article article, List<String> groups) {}
 
     @Override
-    public List<String> files() {
-        return List.of(file);
+    public SetResult score(String name, List<Text> texts, ModelPair models, TrainingOverlap overlap, long seed) {
+        Map<String, List<Observation<Double>>> hits = hitsByGroup(texts, models);
+        return new SetResult(
+                "Unrelated, " + name,
+                file,
+                texts.size(),
+                "article",
+                texts.size(),
+                overlap,
+                metrics(hits, seed),
+                List.of(),
+                Optional.of(changedDecisions(hits)));
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
-        Map<String, String> hashes = new HashMap<>();
-        Map<String, List<Text>> sets = read(folder.resolve(file), hashes);
-        TrainingOverlap overlap = TrainingOverlap.ofFile(hashes, models);
-        List<SetResult> results = new ArrayList<>();
-        sets.forEach((name, texts) -> {
-            Map<String, List<Observation<Double>>> hits = hitsByGroup(texts, models);
-            results.add(new SetResult(
-                    "Unrelated, " + name,
-                    file,
-                    texts.size(),
-                    "article",
-                    texts.size(),
-                    overlap,
-                    metrics(hits, seed),
-                    List.of(),
-                    Optional.of(changedDecisions(hits))));
-        });
-        return results;
-    }
-
-    private static Map<String, List<Text>> read(Path path, Map<String, String> hashes) throws IOException {
+    public Map<String, List<Text>> read(Path path, Map<String, String> hashes) throws IOException {
         Map<String, List<Text>> sets = new TreeMap<>();
         JsonLines.read(path, List.of("set"), hashes, (json, number) -> {
             List<String> lines = new ArrayList<>();
