@@ -31,8 +31,7 @@ public final class MultiLabelText {
         StringBuilder text = new StringBuilder("data      " + corpus.texts().name() + ": "
                 + Figures.count(corpus.size(), "text") + ", "
                 + Figures.count(corpus.labels().size(), "label")
-                + "\nheld out  by text: " + Figures.count(result.split().groups(), "group")
-                + " of near-duplicate texts, " + Figures.count(result.split().folds(), "fold") + "\n\n");
+                + "\n" + TrainingText.heldOut(result.split()));
         if (result.tried().size() > 1) {
             text.append(candidates(result));
         }

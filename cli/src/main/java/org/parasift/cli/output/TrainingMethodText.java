@@ -6,8 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
-import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.fit.SolverTrainer;
+import org.parasift.train.internal.summary.TrainerName;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /** Names the trainer of a model, and says how the model selects a label. */
@@ -25,19 +24,7 @@ final class TrainingMethodText {
 
     /** Returns the line {@code trainer} for the manifest of any model. */
     static String trainerLine(Map<String, String> manifest) {
-        return "trainer   " + trainer(manifest) + "\n";
-    }
-
-    private static String trainer(Map<String, String> manifest) {
-        if (manifest.containsKey(FineTuner.TOPIC)) {
-            return "Tribuo's LibLinear logistic regression";
-        }
-        String implementation = manifest.getOrDefault("provenance.trainer", "");
-        String name = manifest.getOrDefault("trainer", "unknown");
-        if (implementation.equals(SolverTrainer.class.getName())) {
-            return name + ": Parasift's own solver, run through Tribuo's Trainer interface";
-        }
-        return name + (implementation.startsWith("org.tribuo.") ? ": Tribuo's trainer" : "");
+        return "trainer   " + TrainerName.of(manifest) + "\n";
     }
 
     private static String thresholds(Model model) {

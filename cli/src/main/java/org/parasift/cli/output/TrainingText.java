@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,11 +15,11 @@ import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.internal.tuning.GuessingCheck;
+import org.parasift.train.internal.summary.BaseComparison;
 
 /** Formats the summary of a training run. */
 public final class TrainingText {
@@ -51,23 +50,12 @@ public final class TrainingText {
                 + ScoreTable.of(result.evaluation()) + "\n"
                 + unseenSites.map(TrainingText::unseenSites).orElse("")
                 + written(result, toFile)
-                + gain(result.evaluation());
+                + GainText.fromScratch(result.corpus(), result.evaluation());
     }
 
-    /** Compares a model from scratch with the best baseline, by macro F1, because accuracy hides errors on a rare label. */
-    private static String gain(Evaluation evaluation) {
-        if (GuessingCheck.warning(evaluation.scores()).isPresent()) {
-            return "gain      none: the model does no better than guessing; see the warning above\n";
-        }
-        double own = shown(evaluation.scores().macroF1());
-        return evaluation.baselines().entrySet().stream()
-                .max(Comparator.comparingDouble(rule -> rule.getValue().macroF1()))
-                .map(rule -> {
-                    double lead = own - shown(rule.getValue().macroF1());
-                    return "gain      " + (lead > 0 ? "" : "none: ") + "macro F1 " + Figures.signed(lead)
-                            + " on held-out rows, compared with the best baseline (" + rule.getKey() + ")\n";
-                })
-                .orElse("");
+    /** Returns the line that compares held-out scores with the built-in model, or an empty string for other labels. */
+    public static String gainOverBuiltIn(Corpus corpus, Scores heldOut) {
+        return GainText.overBuiltIn(corpus, heldOut).orElse("");
     }
 
     /** Describes a run that compared a fine-tuned model with one from scratch. */
@@ -95,33 +83,9 @@ public final class TrainingText {
                 + fineTuning(run.training().model())
                 + more
                 + written(run.training(), toFile)
-                + gain(run.selection(), isPlain ? "texts" : "articles");
-    }
-
-    /** Compares the chosen model with the last candidate, which is the base model with the same topic setting. */
-    private static String gain(ModelSelection selection, String unit) {
-        ModelSelection.Candidate base =
-                selection.candidates().get(selection.candidates().size() - 1);
-        Optional<Decisions> chosen = selection.candidates().stream()
-                .filter(ModelSelection.Candidate::chosen)
-                .findFirst()
-                .flatMap(ModelSelection.Candidate::heldOut);
-        if (chosen.isEmpty() || base.heldOut().isEmpty()) {
-            return "";
-        }
-        double f1 = shown(chosen.get().f1()) - shown(base.heldOut().get().f1());
-        double kept = shown(chosen.get().kept()) - shown(base.heldOut().get().kept());
-        if (f1 == 0 && kept == 0) {
-            return "gain      none: " + base.name() + " scores the same on held-out " + unit + "\n";
-        }
-        return "gain      " + (f1 > 0 || kept > 0 ? "" : "none: ") + "spam F1 " + Figures.signed(f1)
-                + ", on-topic recall " + Figures.signed(kept) + " on held-out " + unit + ", compared with "
-                + base.name()
-                + "\n";
-    }
-
-    private static double shown(double score) {
-        return Double.parseDouble(Figures.score(score));
+                + BaseComparison.of(run.selection())
+                        .map(comparison -> GainText.overBase(comparison, isPlain))
+                        .orElse("");
     }
 
     /** Describes what fine-tuning did to the topic filter, and which labels it left out. Empty for other models. */
@@ -136,15 +100,28 @@ public final class TrainingText {
     }
 
     private static String data(TrainRun.Result result, Path from) {
-        String groups = switch (result.split().name()) {
-            case "text" -> " of near-duplicate texts, ";
-            case "site" -> " of sites, ";
-            default -> " of articles that share sentences, ";
-        };
-        return rows(result, from)
-                + "held out  by " + result.split().name() + ": "
-                + Figures.count(result.split().groups(), "group") + groups
-                + Figures.count(result.split().folds(), "fold") + "\n\n";
+        return rows(result, from) + heldOut(result.split());
+    }
+
+    /** Returns the line that describes the folds, and a blank line. It mentions groups only if any were formed. */
+    public static String heldOut(Split split) {
+        String unit = split.name();
+        long members = split.parts().stream()
+                .flatMap(List::stream)
+                .map(row -> row.article().id())
+                .distinct()
+                .count();
+        String groups = Figures.count(split.groups(), "group");
+        String distributed;
+        if (unit.equals("site")) {
+            distributed = groups + " of sites";
+        } else if (members == split.groups()) {
+            distributed = Figures.count(members, unit);
+        } else {
+            String related = unit.equals("text") ? "near-duplicates" : "those that share sentences";
+            distributed = Figures.count(members, unit) + " in " + groups + " (" + related + " stay together)";
+        }
+        return "held out  by " + unit + ": " + distributed + ", " + Figures.count(split.folds(), "fold") + "\n\n";
     }
 
     private static String rows(TrainRun.Result result, Path from) {

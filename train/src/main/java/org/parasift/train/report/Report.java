@@ -14,6 +14,8 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.summary.BaseComparison;
+import org.parasift.train.internal.summary.TrainerName;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.internal.Html;
 import org.parasift.train.report.internal.NumberFormats;
@@ -98,7 +100,9 @@ public record Report(
                 .and("scored", rows(predictions.size()) + articles)
                 .and("drop", policy.drop())
                 .and("review", policy.review() < policy.drop() ? policy.review() : "")
-                .and("summary", new SummarySection(this).view().and("warnings", warnings))
+                .and("summary", new SummarySection(this, existingModel()).view().and("warnings", warnings))
+                .and("fineTuned", selection.filter(ModelSelection::fineTuned).isPresent())
+                .and("trainer", split.isPresent() || selection.isPresent() ? TrainerName.of(model.manifest()) : "")
                 .and("suggestions", corpus.suggestionWarning())
                 .and("selection", selection.map(of -> new SelectionSection(of, model).view()))
                 .and("data", data.data())
@@ -115,6 +119,13 @@ public record Report(
                 .and("provenance", provenance());
         String name = corpus.name().replaceFirst("^/.*/(?=.)", ""); // reports get shared, so hide local folders
         return Html.page("Parasift: " + (split.isPresent() ? "training on " : "evaluation on ") + name, "report", view);
+    }
+
+    private Optional<BaseComparison> existingModel() {
+        if (selection.isPresent()) {
+            return BaseComparison.of(selection.get());
+        }
+        return split.isPresent() ? BaseComparison.withBuiltIn(corpus, evaluation.scores()) : Optional.empty();
     }
 
     private List<View> provenance() {

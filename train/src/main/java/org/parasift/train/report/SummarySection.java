@@ -14,11 +14,16 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.eval.TrainedOn;
+import org.parasift.train.internal.summary.BaseComparison;
 import org.parasift.train.report.internal.BarChart;
 import org.parasift.train.report.internal.NumberFormats;
 
-/** The main scores, the comparison with baselines and the caveats. */
-record SummarySection(ReportData report) {
+/**
+ * The main scores, the comparison with baselines and the caveats.
+ *
+ * @param existing the comparison with the model that the user already has, which then replaces the rules in the headline
+ */
+record SummarySection(ReportData report, Optional<BaseComparison> existing) {
     /** Further files are counted rather than named. */
     private static final int MAX_NAMES = 3;
 
@@ -33,12 +38,20 @@ record SummarySection(ReportData report) {
                     .and("lost", NumberFormats.percent(1 - scores.kept()));
         }
         return view.and("tiles", tiles(scores))
+                .and("existing", existing.map(SummarySection::existingModel))
                 .and("chart", chart().html())
                 .and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
                 .and(
                         "customThresholds",
                         !report.scoresLabels() && !report.model().policy().equals(DecisionPolicy.STANDARD))
                 .and("trainedOn", trainedOn.orElse(""));
+    }
+
+    private static View existingModel(BaseComparison comparison) {
+        return View.of("name", comparison.name())
+                .and("score", NumberFormats.score(comparison.base().f1()))
+                .and("lost", NumberFormats.percent(1 - comparison.base().kept()))
+                .unlessZero("known", comparison.knownArticles());
     }
 
     private List<View> tiles(Scores scores) {
@@ -67,6 +80,11 @@ record SummarySection(ReportData report) {
         List<BarChart.Bar> bars = new ArrayList<>();
         bars.add(bar("this model", report.evaluation().scores(), true));
         report.evaluation().baselines().forEach((name, scores) -> bars.add(bar(name, scores, false)));
+        existing.ifPresent(comparison -> {
+            double f1 = comparison.base().f1();
+            bars.add(new BarChart.Bar(
+                    "", comparison.name() + " (no interval)", f1, f1, f1, NumberFormats.score(f1), false));
+        });
         bars.sort(Comparator.comparingDouble(bar -> -bar.value()));
         return new BarChart((report.ofSpam() ? "Spam F1" : "Accuracy") + ", with 95% intervals", bars);
     }

@@ -111,7 +111,7 @@ class ReportTest {
     @Test
     void thePageOfAFewArticlesClaimsNothing() throws IOException {
         assertThat(seedReport.html())
-                .containsPattern("The best baseline \\(.*\\) scores (lower|higher|the same)")
+                .containsPattern("<b>built-in.*</b> scores F1 ")
                 .contains("There are too few articles to say whether more would help.")
                 .doesNotContain("is significantly", "should help", "helps little");
     }

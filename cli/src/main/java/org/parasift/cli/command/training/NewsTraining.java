@@ -39,9 +39,11 @@ record NewsTraining(Console console, Path output) {
         List<String> warnings = result.parts().size() == 1
                 ? List.of("too few sites to cross-validate by site; expect lower scores on unseen sites")
                 : List.of();
+        text.append("trainer   XGBoost's boosted trees\n");
         warnings.forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append(ModelOption.writeAndDescribe(console, result.model(), output));
         NewsPreset.Part strictest = result.parts().get(result.parts().size() - 1);
+        text.append(TrainingText.gainOverBuiltIn(corpus, strictest.evaluation().scores()));
         describe(Headline.scores(strictest.evaluation().scores()) + " by " + strictest.name(), warnings, text, reading);
     }
 

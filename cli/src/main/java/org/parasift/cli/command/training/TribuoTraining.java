@@ -8,6 +8,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.ScoreTable;
+import org.parasift.cli.output.TrainingText;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
 import org.parasift.train.Choice;
@@ -59,13 +60,12 @@ final class TribuoTraining {
                 + Figures.count(corpus.counted().size(), corpus.plain() ? "text" : "paragraph") + "; labels "
                 + String.join(", ", corpus.labels()) + "\n"
                 + "trainer   " + settings.trainer() + ", run by Tribuo\n"
-                + "held out  by " + result.split().name() + ": "
-                + Figures.count(result.split().groups(), "group") + ", "
-                + Figures.count(result.split().folds(), "fold") + "\n\n"
+                + TrainingText.heldOut(result.split())
                 + ScoreTable.of(result.evaluation()) + "\n");
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         List<Path> files = result.files();
         return text + "wrote     " + files.get(0) + "\n          " + files.get(1) + "\n          " + files.get(2) + "\n"
+                + TrainingText.gainOverBuiltIn(corpus, result.evaluation().scores())
                 + "note      This model is in Tribuo's protobuf format: load it with Model.deserializeFromFile.\n"
                 + "          The option -m needs a .psm file, which only linear and XGBoost trainers export.\n";
     }

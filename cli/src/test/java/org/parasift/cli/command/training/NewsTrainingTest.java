@@ -51,7 +51,9 @@ class NewsTrainingTest {
                 "--unlabelled",
                 root.resolve("articles-raw.jsonl.gz"));
         assertTrained(run);
-        assertThat(run.out()).contains("24 articles", "by article", "by site");
+        assertThat(run.out())
+                .contains("24 articles", "by article", "by site", "trainer   XGBoost")
+                .containsPattern("\ngain .*built-in");
     }
 
     @Test

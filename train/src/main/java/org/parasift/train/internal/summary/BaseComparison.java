@@ -1,0 +1,77 @@
+package org.parasift.train.internal.summary;
+
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.train.FineTuneRun;
+import org.parasift.train.ModelSelection;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Intervals;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
+
+/**
+ * Compares the held-out scores of a trained model with those of the model that the user already has.
+ *
+ * @param name the existing model, such as {@code built-in}
+ * @param knownArticles how many of the scored articles trained the existing model
+ */
+public record BaseComparison(String name, SpamScores base, SpamScores trained, int knownArticles) {
+    private static final String BUILT_IN = "built-in";
+
+    /** The spam F1 and the on-topic recall of a model. */
+    public record SpamScores(double f1, double kept) {
+        static SpamScores of(Decisions counts) {
+            return new SpamScores(counts.f1(), counts.kept());
+        }
+
+        static SpamScores of(Scores scores) {
+            return new SpamScores(scores.label("spam").f1(), scores.kept());
+        }
+    }
+
+    /** Compares the chosen model with the last candidate, which is the base model with the same topic setting. */
+    public static Optional<BaseComparison> of(ModelSelection selection) {
+        List<ModelSelection.Candidate> candidates = selection.candidates();
+        Optional<Decisions> chosen = candidates.stream()
+                .filter(ModelSelection.Candidate::chosen)
+                .findFirst()
+                .flatMap(ModelSelection.Candidate::heldOut);
+        if (chosen.isEmpty()) {
+            return Optional.empty();
+        }
+        ModelSelection.Candidate base = candidates.get(candidates.size() - 1);
+        return base.heldOut()
+                .map(counts -> new BaseComparison(base.name(), SpamScores.of(counts), SpamScores.of(chosen.get()), 0));
+    }
+
+    /**
+     * Scores the built-in model on the data of a run from scratch. For articles, the better topic setting counts. The
+     * result is empty unless the labels are {@code on-topic} and {@code spam}.
+     */
+    public static Optional<BaseComparison> withBuiltIn(Corpus corpus, Scores heldOut) {
+        if (!FineTuneRun.supports(corpus)) {
+            return Optional.empty();
+        }
+        ParagraphClassifier builtIn = ParagraphClassifier.builtIn();
+        SpamScores trained = SpamScores.of(heldOut);
+        SpamScores filtered = score(builtIn, corpus);
+        SpamScores anyTopic = corpus.plain() ? filtered : score(builtIn.anyTopic(), corpus);
+        int known = Evaluation.leaked(builtIn, corpus).size();
+        return Optional.of(
+                anyTopic.f1() > filtered.f1()
+                        ? new BaseComparison(BUILT_IN + " --any-topic", anyTopic, trained, known)
+                        : new BaseComparison(BUILT_IN, filtered, trained, known));
+    }
+
+    /** As in fine-tuning, single texts are scored by their labels, and articles by what cleaning removes. */
+    private static SpamScores score(ParagraphClassifier classifier, Corpus corpus) {
+        List<String> labels = corpus.labels();
+        List<Prediction> predictions = corpus.plain()
+                ? Evaluation.predictions(classifier, labels, corpus.counted())
+                : Evaluation.decisions(classifier, labels, corpus.counted());
+        return SpamScores.of(Scores.of(labels, predictions, 1, Intervals.NONE));
+    }
+}
