@@ -3,6 +3,7 @@ package org.parasift.train.report;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.CleanedArticle;
@@ -47,18 +48,21 @@ final class ArticleList {
         return nearest.count;
     }
 
-    View view(String name, String heading) {
+    Optional<View> view(String name, String heading) {
+        if (count() == 0) {
+            return Optional.empty();
+        }
         List<View> listed = nearest.items();
         long cut = listed.stream()
                 .filter(item -> Boolean.TRUE.equals(item.get("isCut")))
                 .count();
-        return nearest.view(heading)
+        return Optional.of(nearest.view(heading)
                 .and("name", name)
                 .and("incomplete", cut > 0 || listed.size() < count())
                 .unlessZero("cut", cut, "longer article")
                 .and("maxArticles", NumberFormats.count(maxArticles))
                 .and("maxChars", NumberFormats.count(maxChars))
-                .and("maxText", NumberFormats.count(MAX_TEXT));
+                .and("maxText", NumberFormats.count(MAX_TEXT)));
     }
 
     private static View describe(ReportedArticle article, String url) {

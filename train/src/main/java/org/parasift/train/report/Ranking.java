@@ -8,7 +8,7 @@ import org.parasift.train.report.internal.NumberFormats;
 
 /** Counts a stream of items and keeps those with the highest scores. Ties go to the earlier item. */
 final class Ranking {
-    private record Item(double score, long number, int size, View view) {}
+    private record Item(double score, long number, int size, String key, View view) {}
 
     private final TreeSet<Item> best =
             new TreeSet<>(Comparator.comparingDouble(Item::score).reversed().thenComparingLong(Item::number));
@@ -37,11 +37,26 @@ final class Ranking {
 
     void add(double score, int size, Supplier<View> view) {
         count++;
+        if (score > cutoff) {
+            insert(new Item(score, count, size, "", view.get()));
+        }
+    }
+
+    /** Adds an item without a size. Of the items with the same key, only the best is kept. */
+    void addDistinct(String key, double score, Supplier<View> view) {
+        count++;
         if (score <= cutoff) {
             return;
         }
-        best.add(new Item(score, count, size, view.get()));
-        totalSize += size;
+        best.removeIf(item -> item.key().equals(key) && item.score() < score);
+        if (best.stream().noneMatch(item -> item.key().equals(key))) {
+            insert(new Item(score, count, 0, key, view.get()));
+        }
+    }
+
+    private void insert(Item item) {
+        best.add(item);
+        totalSize += item.size();
         while (best.size() > limit || totalSize > maxSize) {
             Item last = best.last();
             best.remove(last);
@@ -59,7 +74,6 @@ final class Ranking {
         return View.of("heading", heading)
                 .and("count", NumberFormats.count(count))
                 .unlessZero("truncated", count > best.size() ? best.size() : 0)
-                .and("empty", count == 0)
                 .and("articles", items());
     }
 }

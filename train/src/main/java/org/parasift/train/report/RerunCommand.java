@@ -1,7 +1,7 @@
 package org.parasift.train.report;
 
 /**
- * The command that a {@link CleaningReport} shows for getting articles back.
+ * The command that a {@link CleaningReport} shows for correcting the result.
  *
  * @param line the command in shell syntax, without a topic threshold; the page appends its options
  * @param idsFile the name under which the page saves the ticked ids

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Topic;
@@ -59,11 +60,28 @@ final class TopicSection {
         return bin;
     }
 
+    /** Returns the values of the two article lists and of the chart. */
     View view(TopicModel model, RerunCommand command) {
-        View droppedList = dropped.view("dropped", "Dropped articles");
-        View reviewList = review.view("review", "Articles under review");
         return View.of("topicName", model.name())
-                .and("dropped", NumberFormats.count(dropped.count()))
+                .and(
+                        "droppedList",
+                        dropped.view("dropped", "Dropped articles").map(list -> list.and("isDropped", true)))
+                .and("reviewList", review.view("review", "Articles under review"))
+                .and("topic", hasChart() ? Optional.of(chart(model, command)) : Optional.empty())
+                .and("thresholdOption", command.customThreshold() ? plain(model.threshold()) : "");
+    }
+
+    boolean hasLists() {
+        return dropped.count() + review.count() > 0;
+    }
+
+    /** A single article that passed the filter needs no histogram. */
+    boolean hasChart() {
+        return hasLists() || Arrays.stream(bins).sum() > 1;
+    }
+
+    private View chart(TopicModel model, RerunCommand command) {
+        return View.of("dropped", NumberFormats.count(dropped.count()))
                 .and("review", NumberFormats.count(review.count()))
                 .and("onTopic", NumberFormats.count(onTopic))
                 .unlessZero("exempt", Arrays.stream(exempt).sum())
@@ -73,12 +91,7 @@ final class TopicSection {
                 .and("reviewBelow", model.review() > model.threshold() ? plain(model.review()) : "")
                 .and("reviewX", NumberFormats.percent(model.review()))
                 .and("histogram", histogram(model))
-                .and("thresholds", thresholds(model.threshold(), command.customThreshold()))
-                .and("lists", List.of(droppedList, reviewList))
-                .and("command", command.line())
-                .and("idsFile", command.idsFile())
-                .and("thresholdOption", command.customThreshold() ? plain(model.threshold()) : "")
-                .and("caveat", command.caveat());
+                .and("thresholds", thresholds(model.threshold(), command.customThreshold()));
     }
 
     /** Heights are square roots, so that the few articles near the threshold remain visible beside the peaks at 0 and 1. */

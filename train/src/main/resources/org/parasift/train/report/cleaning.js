@@ -2,11 +2,13 @@
 'use strict';
 // The controls of the cleaning report. Article text is already in the page and is never parsed as markup.
 
+const PREVIEW = 5; // articles shown at first, so that the paragraphs are not far down
 const PAGE = 20;
 const by = id => document.getElementById(id);
 const all = (selector, parent = document) => [...parent.querySelectorAll(selector)];
 const number = value => value.toLocaleString('en');
 const boxes = all('.articles input');
+const ruleBoxes = all('.doubt input');
 const file = by('rescue').dataset.file;
 const ticked = new Set(); // percent-encoded ids
 const storageKey = 'parasift-report-' + fingerprint();
@@ -14,6 +16,8 @@ let saved = true;
 
 const selectedThreshold = () => document.querySelector('[name=threshold]:checked');
 const shellQuote = text => "'" + text.replaceAll("'", "'\\''") + "'";
+const rule = box => ' --' + box.name + '=' + shellQuote(box.value);
+const tickedRules = () => ruleBoxes.filter(box => box.checked).map(rule);
 
 // Ignores case, accents, invisible characters and the shape of apostrophes.
 const fold = text => text.normalize('NFKD').replace(/[\p{M}\p{Cf}]/gu, '').replace(/[‘’]/g, "'").toLowerCase();
@@ -21,7 +25,7 @@ const fold = text => text.normalize('NFKD').replace(/[\p{M}\p{Cf}]/gu, '').repla
 // Identifies this report. All local files may share one storage, and the same id can be another article in another report.
 function fingerprint() {
   const text = by('command').textContent + all('.articles li').map(item => item.dataset.probability).join()
-    + boxes.map(box => box.value).join();
+    + [...boxes, ...ruleBoxes].map(box => box.value).join();
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash, 31) + text.charCodeAt(i) | 0;
   return hash;
@@ -30,7 +34,8 @@ function fingerprint() {
 // Stores the ticks and the threshold in the browser, and returns whether that is allowed.
 function remember() {
   try {
-    localStorage.setItem(storageKey, JSON.stringify({ ids: [...ticked], threshold: selectedThreshold().value }));
+    const state = { ids: [...ticked], rules: tickedRules(), threshold: selectedThreshold()?.value };
+    localStorage.setItem(storageKey, JSON.stringify(state));
     return true;
   } catch (denied) {
     return false;
@@ -48,19 +53,28 @@ function recall() {
   ticked.clear();
   state.ids.forEach(id => ticked.add(id));
   all('[name=threshold]').forEach(radio => { radio.checked = radio.value === state.threshold; });
-  showThreshold(Number(state.threshold));
+  ruleBoxes.forEach(box => { box.checked = state.rules?.includes(rule(box)); });
+  if (state.threshold) showThreshold(Number(state.threshold));
+  update();
+}
+
+// Returns the option for the selected topic threshold, or for that of the run if the page offers no choice.
+function thresholdOption() {
+  const selected = selectedThreshold();
+  if (selected && 'default' in selected.dataset) return '';
+  const value = selected?.value ?? by('rescue').dataset.threshold;
+  return value ? ' --topic-threshold ' + value : '';
 }
 
 function update() {
-  const threshold = selectedThreshold();
-  const onlyThreshold = !ticked.size && !threshold.defaultChecked;
+  const rules = tickedRules();
+  const count = ticked.size + rules.length;
   boxes.forEach(box => { box.checked = ticked.has(box.value); }); // records with the same id are kept together
-  by('selection').hidden = !ticked.size;
-  by('ticked').textContent = number(ticked.size) + ' ticked';
-  all('.save').forEach(button => { button.disabled = !ticked.size; });
-  by('save-step').hidden = onlyThreshold;
-  const options = (ticked.size ? ' --keep-ids ' + file : '')
-    + ('default' in threshold.dataset ? '' : ' --topic-threshold ' + threshold.value);
+  by('selection').hidden = !count;
+  by('ticked').textContent = number(count) + ' ticked';
+  all('.save').forEach(button => { button.hidden = button.disabled = !ticked.size; });
+  by('save-step').hidden = !ticked.size;
+  const options = (ticked.size ? ' --keep-ids ' + file : '') + thresholdOption() + rules.join('');
   all('.options').forEach(span => { span.textContent = options; });
   by('copy').textContent = 'Copy';
 }
@@ -75,7 +89,7 @@ function showThreshold(value) {
   by('marker').setAttribute('x', 100 * value + '%');
   by('marker').lastChild.textContent = 'drop ' + value;
   for (const [list, change] of [['dropped', 'kept'], ['review', 'dropped']]) {
-    all('li', by(list)).forEach(item => {
+    all('#' + list + ' li').forEach(item => {
       const fate = Number(item.dataset.probability) < value ? 'dropped' : 'kept';
       item.querySelector('em').textContent = fate === change ? ' · ' + fate + ' at ' + value : '';
     });
@@ -129,7 +143,7 @@ function browse(section) {
   const text = i => texts[i] ??= fold(all('b, bdi, blockquote', items[i]).map(part => part.textContent).join(' '));
   const search = section.querySelector('[type=search]');
   const more = section.querySelector('.more');
-  let limit = PAGE;
+  let limit = PREVIEW;
   const show = () => {
     const words = fold(search.value).split(/\s+/).filter(Boolean);
     let matches = 0;
@@ -149,14 +163,21 @@ function browse(section) {
 }
 
 all('.control').forEach(control => { control.hidden = false; });
-all('.listing').filter(section => section.querySelector('li')).forEach(browse);
+all('.listing').forEach(browse);
 boxes.forEach(box => box.addEventListener('change', () => tick([box], box.checked)));
+ruleBoxes.forEach(box => box.addEventListener('change', () => {
+  remember();
+  update();
+}));
 all('[name=threshold]').forEach(radio => radio.addEventListener('change', () => {
   remember();
   showThreshold(Number(radio.value));
 }));
 all('.save').forEach(button => button.addEventListener('click', save));
-by('clear').addEventListener('click', () => tick(boxes, false));
+by('clear').addEventListener('click', () => {
+  ruleBoxes.forEach(box => { box.checked = false; });
+  tick(boxes, false);
+});
 by('copy').addEventListener('click', copy);
 addEventListener('beforeunload', event => { if (!saved) event.preventDefault(); });
 addEventListener('storage', recall); // the same report in another tab

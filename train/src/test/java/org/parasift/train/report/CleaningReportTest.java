@@ -33,6 +33,22 @@ class CleaningReportTest {
     }
 
     @Test
+    void aSmallRunShowsEveryRemoval() {
+        for (int i = 0; i < 40; i++) {
+            report.add("a" + i, "", cleaner.clean("The talks ended.\n\n".repeat(4) + "Advert " + i));
+        }
+        report.add("long", "", cleaner.clean("An advert.\n\n".repeat(200)));
+        assertThat(report.html()).contains("… 2 kept paragraphs").doesNotContain("not shown");
+        assertThat(report.html().lines().filter(line -> line.contains("<del>"))).hasSize(240);
+    }
+
+    @Test
+    void anExcerptCountsTheRemovalsBeyondItsLimit() {
+        View excerpt = Excerpt.of(cleaner.clean("An advert.\n\n".repeat(5)), new Excerpt.Limits(2, 100));
+        assertThat(excerpt).containsEntry("omitted", "3 later removals").containsEntry("skippedAfter", "");
+    }
+
+    @Test
     void templatesAreListedEscapedAndShareOneReason() {
         List<Template> templates = IntStream.range(0, 210)
                 .mapToObj(i -> new Template(
@@ -66,6 +82,7 @@ class CleaningReportTest {
         }
         assertThat(report.html())
                 .contains("Common advert</bdi> <small>× 209", "too low by at most 1,", "(all others)</th><td>180</td>")
+                .contains("too large to show every removal")
                 .hasSizeLessThan(200_000);
     }
 }

@@ -219,7 +219,7 @@ public final class CleanCommand extends ArticleCommand {
         cleaner = cleaner.keepAtLeast(least == null ? 0 : least);
         Model read = classifier.model();
         checkModel(read);
-        page = report.isWanted() ? new CleaningReport() : null;
+        page = report.isWanted() ? new CleaningReport(read) : null;
         duplicates = markDuplicates ? new DuplicateMarks() : null;
         try (InputReadings readings =
                 learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
@@ -473,6 +473,10 @@ public final class CleanCommand extends ArticleCommand {
         Optional<String> fromKept = summary.removedFromKept();
         if (fromKept.isPresent()) {
             console.say("          from the kept articles: " + fromKept.get());
+        }
+        Optional<String> doubtful = summary.doubtful();
+        if (doubtful.isPresent()) {
+            console.say("doubtful  " + doubtful.get() + (page == null ? "; for a list, use --report FILE.html" : ""));
         }
         if (duplicates != null) {
             console.say("marked    " + duplicates.summary());

@@ -80,6 +80,14 @@ class CleanSummaryTest {
     }
 
     @Test
+    void doubtAboutTheTopicIsNotDoubtAboutTheParagraphs() {
+        assertThat(clean(FOOTBALL, "--topic-threshold=0.000001", "--report", report())
+                        .err())
+                .doesNotContain("doubtful ");
+        assertThat(report()).content().contains("Articles under review").doesNotContain("Dropped articles", "Doubtful");
+    }
+
+    @Test
     void aTableWithoutRowsIsSummarizedAsEmpty() {
         assertThat(clean("id,text\n", "--from=csv", "--to=csv").err())
                 .isEqualTo("read      0 articles: kept 0, dropped 0 as off-topic\n");
@@ -144,9 +152,8 @@ class CleanSummaryTest {
         clean(Samples.jsonl(), option, "--report", report());
         String page = Files.readString(report());
         List<String> links = matches(page.substring(0, page.indexOf("</nav>")), "href=\"#([^\"]+)");
-        List<String> sections = matches(page, "<section(?: id=\"([^\"]+))?");
-        assertThat(sections).startsWith("summary");
-        assertThat(links).isEqualTo(sections.subList(1, sections.size()));
+        List<String> sections = matches(page, "<section id=\"([^\"]+)[^>]*><h2>");
+        assertThat(links).isEqualTo(sections).contains("removals", "rescue");
     }
 
     @Test

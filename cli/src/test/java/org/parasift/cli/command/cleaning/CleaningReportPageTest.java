@@ -42,7 +42,7 @@ class CleaningReportPageTest {
         Path ids = root.resolve("keep-ids.txt");
         String command;
         try (Browser browser = open()) {
-            assertThat(browser.value(SHOWN)).isEqualTo("20");
+            assertThat(browser.value(SHOWN)).isEqualTo("5");
             browser.click("#dropped .more");
             assertThat(browser.value(SHOWN)).isEqualTo("31");
             assertThat(browser.value("document.querySelectorAll('main img, main script').length"))
@@ -196,7 +196,7 @@ class CleaningReportPageTest {
             assertThat(run.out().lines()).as(thresholds.get(i)).hasSize(Integer.parseInt(kept.get(i)));
         }
         List<Double> dropped =
-                matches(page.substring(0, page.indexOf("id=\"review\"")), "data-probability=\"([^\"]+)").stream()
+                matches(page.substring(0, page.indexOf("id=\"rescue\"")), "data-probability=\"([^\"]+)").stream()
                         .map(Double::valueOf)
                         .toList();
         assertThat(dropped).hasSizeGreaterThan(3).isSortedAccordingTo((a, b) -> Double.compare(b, a));
@@ -212,7 +212,7 @@ class CleaningReportPageTest {
                 .doesNotContain("<del>The coach praised");
         assertThat(clean(Samples.csv(), "--any-topic"))
                 .contains(removed, frequent)
-                .doesNotContain("<script", "Dropped");
+                .doesNotContain("id=\"topic\"", "Dropped");
     }
 
     @Test

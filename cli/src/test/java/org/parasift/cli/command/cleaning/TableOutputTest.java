@@ -232,7 +232,7 @@ class TableOutputTest {
         assertThat(root.resolve("out.csv.resume")).exists();
         assertThat(Run.in(root, table, command).code()).isZero();
         assertThat(out).hasContent(table);
-        assertThat(report).content().contains("from 200 articles");
+        assertThat(report).content().contains("Read 200 articles");
     }
 
     private String roundTrip(Path in, String name) throws IOException {

@@ -1,7 +1,11 @@
 package org.parasift.train.report.internal;
 
 import java.util.Optional;
+import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Verdict;
+import org.parasift.text.Paragraph;
 
 /**
  * Counts and words what a cleaning run did, for both the end of the command and the top of its report. Not thread-safe.
@@ -11,6 +15,8 @@ import org.parasift.classify.CleanedArticle;
 public final class CleaningSummary {
     private final Counts all = new Counts();
     private final Counts kept = new Counts();
+    private long doubtfulParagraphs;
+    private long doubtfulSegments;
 
     private static final class Counts {
         long articles;
@@ -47,7 +53,30 @@ public final class CleaningSummary {
         boolean dropped = skipsOffTopic ? article.isDroppedAsOffTopic() : article.isDroppedByTopicFilter();
         if (!dropped) {
             kept.add(article);
+            countDoubts(article);
         }
+    }
+
+    private void countDoubts(CleanedArticle article) {
+        for (Verdict segment : article.segments()) {
+            if (!isDoubtful(segment)) {
+                continue;
+            }
+            Paragraph range = segment.paragraph();
+            Paragraph line = article.verdicts().get(range.index()).paragraph();
+            if (range.length() == line.length()) {
+                doubtfulParagraphs++;
+            } else {
+                doubtfulSegments++;
+            }
+        }
+    }
+
+    /** Returns whether text is kept for review because of its own score, not its article's topic, language or charset. */
+    public static boolean isDoubtful(Verdict verdict) {
+        return verdict.decision() == Decision.REVIEW
+                && verdict.basis() != Basis.SUBJECT
+                && !verdict.basis().isUnreadable();
     }
 
     public boolean isEmpty() {
@@ -73,6 +102,17 @@ public final class CleaningSummary {
     /** Describes the text removed from the kept articles; empty if all or none were kept. */
     public Optional<String> removedFromKept() {
         return kept.articles == 0 || dropped() == 0 ? Optional.empty() : Optional.of(kept.removed());
+    }
+
+    /** Describes the doubtful text, if there is any: {@code kept 3 paragraphs that may be boilerplate}. */
+    public Optional<String> doubtful() {
+        if (doubtfulParagraphs + doubtfulSegments == 0) {
+            return Optional.empty();
+        }
+        String paragraphs = doubtfulParagraphs == 0 ? "" : count(doubtfulParagraphs, "paragraph");
+        String segments = doubtfulSegments == 0 ? "" : count(doubtfulSegments, "segment");
+        String and = paragraphs.isEmpty() || segments.isEmpty() ? "" : " and ";
+        return Optional.of("kept " + paragraphs + and + segments + " that may be boilerplate");
     }
 
     /** Formats a part of a whole as a percentage with one decimal, rounding half up. */

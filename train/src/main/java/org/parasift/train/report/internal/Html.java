@@ -49,6 +49,11 @@ public final class Html {
         return page(title, body, "", "");
     }
 
+    /** Renders a template inside a self-contained page, with the style sheet of the same name. */
+    public static String styledPage(String title, String template, Map<String, Object> view) {
+        return page(title, render(template, view), resource(template + ".css"), "");
+    }
+
     /** Renders a template inside a self-contained page, with the style sheet and the script of the same name. */
     public static String interactivePage(String title, String template, Map<String, Object> view) {
         StringWriter out = new StringWriter();
