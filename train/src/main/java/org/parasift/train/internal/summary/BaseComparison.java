@@ -21,6 +21,9 @@ import org.parasift.train.eval.Scores;
 public record BaseComparison(String name, SpamScores base, SpamScores trained, int knownArticles) {
     private static final String BUILT_IN = "built-in";
 
+    /** The network is much slower than a linear model, so it would dominate the time of a larger run. */
+    private static final int MAX_ROWS = 20_000;
+
     /** The spam F1 and the on-topic recall of a model. */
     public record SpamScores(double f1, double kept) {
         static SpamScores of(Decisions counts) {
@@ -49,10 +52,10 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
 
     /**
      * Scores the built-in model on the data of a run from scratch. For articles, the better topic setting counts. The
-     * result is empty unless the labels are {@code on-topic} and {@code spam}.
+     * result is empty for large data, and for labels other than {@code on-topic} and {@code spam}.
      */
     public static Optional<BaseComparison> withBuiltIn(Corpus corpus, Scores heldOut) {
-        if (!FineTuneRun.supports(corpus)) {
+        if (!FineTuneRun.supports(corpus) || corpus.examples().size() > MAX_ROWS) {
             return Optional.empty();
         }
         ParagraphClassifier builtIn = ParagraphClassifier.builtIn();
