@@ -3,8 +3,8 @@ package org.parasift.classify.internal.score;
 import java.util.List;
 
 /**
- * The kinds of model, each with its own passes and score adjustments. A stored model must keep its predictions, so add a
- * generation to change a pass.
+ * The kinds of model, each with its own passes and score adjustments. A stored model must keep its predictions, so a
+ * change to a pass needs a {@code PassSetting} whose default keeps the earlier behaviour, or a new generation.
  */
 public enum Generation {
     /** Any model other than a news model: linear models, and trees that score labels directly. */
