@@ -104,7 +104,7 @@ public final class CleaningSummary {
         return kept.articles == 0 || dropped() == 0 ? Optional.empty() : Optional.of(kept.removed());
     }
 
-    /** Describes the doubtful text, if there is any: {@code kept 3 paragraphs that may be boilerplate}. */
+    /** Describes the doubtful text, if there is any: {@code kept 3 paragraphs that may be spam}. */
     public Optional<String> doubtful() {
         if (doubtfulParagraphs + doubtfulSegments == 0) {
             return Optional.empty();
@@ -112,7 +112,7 @@ public final class CleaningSummary {
         String paragraphs = doubtfulParagraphs == 0 ? "" : count(doubtfulParagraphs, "paragraph");
         String segments = doubtfulSegments == 0 ? "" : count(doubtfulSegments, "segment");
         String and = paragraphs.isEmpty() || segments.isEmpty() ? "" : " and ";
-        return Optional.of("kept " + paragraphs + and + segments + " that may be boilerplate");
+        return Optional.of("kept " + paragraphs + and + segments + " that may be spam");
     }
 
     /** Formats a part of a whole as a percentage with one decimal, rounding half up. */
