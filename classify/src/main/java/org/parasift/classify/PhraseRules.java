@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.parasift.classify.internal.text.JoinedWords;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -18,26 +18,6 @@ import org.parasift.token.Tokens;
  */
 final class PhraseRules {
     static final PhraseRules NONE = new PhraseRules(List.of(), List.of());
-
-    /**
-     * Matches a full stop or colon between letters, which the tokenizer treats as part of one word. Scrapers produce these by joining
-     * paragraphs without a space: {@code ended.Featured image}.
-     */
-    private static final Pattern MISSING_SPACE = Pattern.compile("""
-            [.:．：] (?<= [\\p{L}\\p{M}\\p{Cf}] . ) (?= [\\p{L}\\p{Cf}] )
-            (?! (?<= \\. ) [a-z]{2,3} (?! \\p{L} ) )                     # but not example.com
-            (?! (?<= (?<! \\p{L} ) \\p{L} \\. ) \\p{L} (?! \\p{L} ) )    # and not U.S.A.
-            """, Pattern.COMMENTS);
-
-    /**
-     * Matches other punctuation that the tokenizer keeps inside a word: the apostrophes in {@code NATO's} and {@code
-     * l'Ukraine}, and the underscores in {@code _NATO_}.
-     */
-    private static final Pattern INSIDE_WORD = Pattern.compile("""
-            ['‘’＇ʼ] (?<= [\\p{L}\\p{M}\\p{Cf}] . ) (?= [\\p{L}\\p{Cf}] )
-            (?! (?<= [nN] . ) [tT] (?! \\p{L} ) )                        # but "won" is no word of "won't"
-            | _
-            """, Pattern.COMMENTS);
 
     /** The phrases by the hash of their first word. */
     private final Map<Long, List<Phrase>> phrases = new HashMap<>();
@@ -90,14 +70,8 @@ final class PhraseRules {
 
     /** Returns the words of a text as written and, if punctuation joins some of them, also separated. */
     private static List<Tokens> tokenizations(String text) {
-        String spaced = withSpaces(text);
+        String spaced = JoinedWords.separate(text);
         return spaced.equals(text) ? List.of(tokenize(text)) : List.of(tokenize(text), tokenize(spaced));
-    }
-
-    private static String withSpaces(String text) {
-        return INSIDE_WORD
-                .matcher(MISSING_SPACE.matcher(text).replaceAll("$0 "))
-                .replaceAll(" ");
     }
 
     private static Tokens tokenize(String text) {
@@ -126,7 +100,7 @@ final class PhraseRules {
      */
     Map<Integer, Phrase> winners(List<String> segments) {
         Map<Integer, Phrase> winners = new HashMap<>();
-        List<String> spaced = segments.stream().map(PhraseRules::withSpaces).toList();
+        List<String> spaced = segments.stream().map(JoinedWords::separate).toList();
         addWinners(segments, winners);
         if (!spaced.equals(segments)) {
             addWinners(spaced, winners);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.parasift.classify.internal.text.JoinedWords;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
@@ -37,7 +38,14 @@ record CorrectionPhrase(String text) {
     }
 
     boolean occursIn(String other) {
-        return Collections.indexOfSubList(words(other), words(text)) >= 0;
+        List<List<Long>> phrases = readings(text);
+        return readings(other).stream()
+                .anyMatch(words -> phrases.stream().anyMatch(phrase -> Collections.indexOfSubList(words, phrase) >= 0));
+    }
+
+    /** A phrase rule tries both readings. */
+    private static List<List<Long>> readings(String text) {
+        return List.of(words(text), words(JoinedWords.separate(text)));
     }
 
     private static List<Long> words(String text) {
