@@ -96,8 +96,8 @@ public final class CleaningReport {
     private Optional<View> interactiveView(Model model, RerunCommand command) {
         Optional<TopicModel> filter = model.topicModel().filter(any -> model.judgesSubject());
         boolean hasLists = !doubts.isEmpty() || (filter.isPresent() && topic.hasLists());
-        boolean hasChart = filter.isPresent() && topic.hasChart();
-        if (!hasLists && !hasChart && removals.isEmpty()) {
+        boolean showsTopic = filter.isPresent() && (topic.hasChart() || topic.notChecked() > 0);
+        if (!hasLists && !showsTopic && removals.isEmpty()) {
             return Optional.empty();
         }
         View view = view().and("rerun", true)

@@ -68,7 +68,13 @@ final class TopicSection {
                         dropped.view("dropped", "Dropped articles").map(list -> list.and("isDropped", true)))
                 .and("reviewList", review.view("review", "Articles under review"))
                 .and("topic", hasChart() ? Optional.of(chart(model, command)) : Optional.empty())
+                .unlessZero("unchecked", hasChart() ? 0 : notChecked, "article")
                 .and("thresholdOption", command.customThreshold() ? plain(model.threshold()) : "");
+    }
+
+    /** Returns the number of articles that were too short for the filter, or in a language that it does not cover. */
+    long notChecked() {
+        return notChecked;
     }
 
     boolean hasLists() {

@@ -66,6 +66,12 @@ class CleanSummaryTest {
     }
 
     @Test
+    void theReportSaysThatTheTopicWasNotChecked() throws IOException {
+        clean("Οι υπουργοί συναντήθηκαν τη Δευτέρα στην Αθήνα για να συζητήσουν τα σύνορα.", "--report", report());
+        assertThat(Files.readString(report())).contains("The topic filter kept 1 article unchecked");
+    }
+
+    @Test
     void aSingleArticleIsSummarizedToo() {
         String summary = """
                 read      1 article: kept 1, dropped 0 as off-topic
