@@ -24,6 +24,8 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
     /** The network is much slower than a linear model, so it would dominate the time of a larger run. */
     private static final int MAX_ROWS = 20_000;
 
+    private static final long MAX_CHARS = 8_000_000;
+
     /** The spam F1 and the on-topic recall of a model. */
     public record SpamScores(double f1, double kept) {
         static SpamScores of(Decisions counts) {
@@ -55,7 +57,7 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
      * result is empty for large data, and for labels other than {@code on-topic} and {@code spam}.
      */
     public static Optional<BaseComparison> withBuiltIn(Corpus corpus, Scores heldOut) {
-        if (!FineTuneRun.supports(corpus) || corpus.examples().size() > MAX_ROWS) {
+        if (!FineTuneRun.supports(corpus) || isLarge(corpus)) {
             return Optional.empty();
         }
         ParagraphClassifier builtIn = ParagraphClassifier.builtIn();
@@ -67,6 +69,13 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
                 anyTopic.f1() > filtered.f1()
                         ? new BaseComparison(BUILT_IN + " --any-topic", anyTopic, trained, known)
                         : new BaseComparison(BUILT_IN, filtered, trained, known));
+    }
+
+    private static boolean isLarge(Corpus corpus) {
+        long chars = corpus.articles().stream()
+                .mapToLong(article -> article.text().length())
+                .sum();
+        return corpus.examples().size() > MAX_ROWS || chars > MAX_CHARS;
     }
 
     /** As in fine-tuning, single texts are scored by their labels, and articles by what cleaning removes. */
