@@ -216,7 +216,10 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return markdown;
     }
 
-    /** Sets whether the field {@code cleaned} is Markdown for HTML. Offsets still refer to the extracted text. */
+    /**
+     * Sets whether the field {@code cleaned} is Markdown for HTML. Offsets still refer to the extracted text. Links are
+     * resolved against the page's declared URL, or else the site column.
+     */
     public ParagraphTransformer setMarkdown(boolean value) {
         set(markdown, value);
         return this;

@@ -14,7 +14,7 @@ class DoubtfulPagesTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
             omitted prose that looks like story,      20, -5, 5, -5, 1, true
-            omitted prose that may be spam,    20, -5, 5, -1, 1, false
+            omitted prose that may be boilerplate,    20, -5, 5, -1, 1, false
             little omitted prose in a long story, 60, -5, 5, -5, 1, false
             a short omitted line,                      3, -5, 1, -5, 1, false
             an omitted caption,                       20, -5, 5, -5, 0, false
