@@ -142,7 +142,7 @@ class RetrainingTest {
             topic.words.cost = 2                 | topic model, unrelated paragraphs
             language-id.characters.cost = 2      | language identifier, network, unrelated paragraphs
             calibration.review-threshold = 0.1   | network, unrelated paragraphs
-            unrelated.content.cost = 2           | unrelated paragraphs
+            unrelated.content.cost = 7           | unrelated paragraphs
             """)
     void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
         assertRepeats(setting, stages);
