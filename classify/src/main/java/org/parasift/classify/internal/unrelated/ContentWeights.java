@@ -7,10 +7,12 @@ import org.parasift.features.internal.network.SubwordVectors;
 
 /** A linear model for each {@link Content}, over the subwords of the network's vocabulary. Immutable and thread-safe. */
 public final class ContentWeights {
+    /** The largest magnitude of any weight of the pass. */
+    public static final double MAX_WEIGHT = 1000;
+
     private static final int BITS = 6;
     private static final int MAX_LEVEL = 31;
     private static final int ROW_BYTES = 3;
-    private static final double MAX_WEIGHT = 1000;
 
     private final float[] biases;
     private final float[] steps;

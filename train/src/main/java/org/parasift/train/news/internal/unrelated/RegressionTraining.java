@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import org.parasift.classify.internal.unrelated.ContentWeights;
 import org.parasift.classify.internal.unrelated.Evidence;
 import org.parasift.classify.internal.unrelated.Inputs;
 import org.parasift.classify.internal.unrelated.Regression;
@@ -56,14 +57,38 @@ final class RegressionTraining {
             means[input.ordinal()] = mean;
             scales[input.ordinal()] = unused.contains(input) || deviation < MIN_DEVIATION ? 0 : 1 / deviation;
         }
-        LogisticRegression regression = new LogisticRegression();
-        rows.forEach(row -> regression.add(row.isSpam, standardized(row.inputs, means, scales)));
-        LogisticRegression.Fit fit = regression.fit(means.length, settings.number("unrelated.cost"), 1);
+        LogisticRegression.Fit fit = fitStandardized(means, scales, settings.number("unrelated.cost"));
         fit.provenance().forEach((key, value) -> manifest.put(name + "." + key, value));
 
         double[] weights = new double[means.length];
         Arrays.setAll(weights, i -> fit.weights()[i] * scales[i]);
         return new Regression(fit.bias() + settings.number(name + ".offset"), weights, means);
+    }
+
+    /** Fits the examples until no weight exceeds the limit, and updates the scales. */
+    private LogisticRegression.Fit fitStandardized(double[] means, double[] scales, double cost) {
+        LogisticRegression.Fit fit;
+        do {
+            LogisticRegression regression = new LogisticRegression();
+            rows.forEach(row -> regression.add(row.isSpam, standardized(row.inputs, means, scales)));
+            fit = regression.fit(means.length, cost, 1);
+        } while (dropNearlyConstant(fit, scales));
+        return fit;
+    }
+
+    /**
+     * Sets the scale to 0 for inputs that vary so little that their weight would exceed the model's limit, and returns
+     * whether there were any.
+     */
+    private static boolean dropNearlyConstant(LogisticRegression.Fit fit, double[] scales) {
+        boolean dropped = false;
+        for (int i = 0; i < scales.length; i++) {
+            if (Math.abs(fit.weights()[i] * scales[i]) > ContentWeights.MAX_WEIGHT) {
+                scales[i] = 0;
+                dropped = true;
+            }
+        }
+        return dropped;
     }
 
     /** Adds in order, because the rounding of a stream's sum may differ between Java versions. */
