@@ -1,6 +1,5 @@
 package consumer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -118,13 +117,18 @@ class LibraryExamplesTest {
 
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classPath = "." + System.getProperty("path.separator") + System.getProperty("java.class.path");
+        Path output = folder.resolve("output"); // the time limit cannot interrupt a read from a pipe
         Path errors = folder.resolve("errors");
         Process process = new ProcessBuilder(java, "-cp", classPath, "Example", STORY.get(0), STORY.get(1), SPAM)
                 .directory(folder.toFile())
+                .redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, process.waitFor(), Files.readString(errors));
-        return output.lines().filter(line -> !line.isBlank()).toList();
+        try {
+            assertEquals(0, process.waitFor(), Files.readString(errors));
+        } finally {
+            process.destroyForcibly();
+        }
+        return Files.readString(output).lines().filter(line -> !line.isBlank()).toList();
     }
 }

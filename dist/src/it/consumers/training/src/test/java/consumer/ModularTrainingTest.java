@@ -1,6 +1,5 @@
 package consumer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.File;
@@ -68,13 +67,18 @@ class ModularTrainingTest {
         List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", name).toString()));
         command.addAll(common);
         command.addAll(List.of(arguments));
+        Path output = folder.resolve("output"); // the time limit cannot interrupt a read from a pipe
         Path errors = folder.resolve("errors");
         Process process = new ProcessBuilder(command)
                 .directory(folder.toFile())
+                .redirectOutput(output.toFile())
                 .redirectError(errors.toFile())
                 .start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertEquals(0, process.waitFor(), Files.readString(errors));
-        return output.lines().toList();
+        try {
+            assertEquals(0, process.waitFor(), Files.readString(errors));
+        } finally {
+            process.destroyForcibly();
+        }
+        return Files.readAllLines(output);
     }
 }
