@@ -43,6 +43,7 @@ record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> o
     /** Returns the body and the prose around it, in the order of a text file. */
     List<ExportLine> allProse() {
         return Stream.concat(outside.stream(), body.stream())
+                .distinct()
                 .sorted(Comparator.comparingInt(line -> line.range().index()))
                 .toList();
     }

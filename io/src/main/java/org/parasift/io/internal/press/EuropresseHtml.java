@@ -14,6 +14,8 @@ final class EuropresseHtml {
     private static final String SOURCE = "DocPublicationName";
     private static final List<String> TITLES = List.of(".titreArticleVisu", ".titreArticle", ".grandTitre");
 
+    private static final String BELOW_TITLE = ".titreArticleVisu ~ p, .titreArticle ~ p, .titreArticle ~ * p";
+
     /** The header's fields, the licence, the list of other editions, and labels such as "Note(s) :". */
     private static final String NOT_BODY =
             "." + SOURCE + ", .DocHeader, .titreArticleVisu, .docAuthors, article > footer,"
@@ -66,21 +68,27 @@ final class EuropresseHtml {
                 ISSUE_NUMBER.matcher(source).replaceFirst(""),
                 article.select(".DocHeader").text());
 
+        Elements belowTitle = article.select(BELOW_TITLE);
         article.select(NOT_BODY).remove();
-        article.select("> header").forEach(header -> keepOnlyLead(header, title));
+        article.select("> header").forEach(header -> keepOnlyLead(header, title, belowTitle));
         if (article.nameIs("td")) {
             removeLicence(article);
         }
         return citation.withHtml(article.childNodes());
     }
 
-    private static void keepOnlyLead(Element header, String title) {
+    private static void keepOnlyLead(Element header, String title, Elements belowTitle) {
         List<Element> lead = header.select("p, .rdp__subtitle").stream()
                 .filter(block -> block.hasClass("rdp__subtitle")
                         || ExportLines.isProse(block.text())
-                        || (Headlines.isPhrase(block.text()) && !title.contains(block.text())))
+                        || (mayBeHeadline(block, belowTitle) && !title.contains(block.text())))
                 .toList();
         header.empty().appendChildren(lead);
+    }
+
+    /** A name above the title is a section. */
+    private static boolean mayBeHeadline(Element block, Elements belowTitle) {
+        return belowTitle.contains(block) ? Headlines.mayBelong(block.text()) : Headlines.isPhrase(block.text());
     }
 
     /** Removes the last copyright line and the certificate below it, which have no markup of their own in a cell. */

@@ -23,6 +23,9 @@ final class FactivaFields {
     /** The codes that may begin a sentence. */
     private static final Set<String> WORD_CODES = Set.of("ART", "CT", "RF", "IPC", "PUB", "AN", "LP");
 
+    /** The codes that can follow the headline, apart from the author's. */
+    private static final Set<String> CODES_BELOW_HEADLINE = Set.of("CR", "WC", "PD", "SN");
+
     private static final Pattern CODE = Pattern.compile("(CLM|SE|HD|BY|CR|WC|PD|ET|SN|SC|NGC|GC|ED|PG|VOL|LA|CY"
             + "|LP|TD|CX|ART|CT|RF|CO|IN|NS|RE|IPC|IPD|PUB|AN)(?:[\\h|]++|$)");
 
@@ -32,12 +35,16 @@ final class FactivaFields {
         Map<String, String> fields = new HashMap<>();
         List<ExportLine> body = new ArrayList<>();
         String code = "";
+        boolean spaced = false;
         int first = lines.size();
         for (int i = 0; i < lines.size(); i++) {
             ExportLine value = lines.get(i);
             Matcher next = CODE.matcher(value.text());
-            if (next.lookingAt() && (!PROSE_CODES.contains(code) || endsProse(next, lines, i))) {
+            if (next.lookingAt()
+                    && (!PROSE_CODES.contains(code) || endsProse(next, lines, i))
+                    && (!code.equals("HD") || endsHeadline(next, value, spaced))) {
                 code = next.group(1);
+                spaced = isSpaced(next);
                 value = value.from(next.end());
                 first = Math.min(first, i);
             }
@@ -67,8 +74,24 @@ final class FactivaFields {
             return (isBelow ? lines.get(index + 1).text() : rest).contains(" : ");
         }
         String name = code.group(1);
-        boolean mayBeWord = WORD_CODES.contains(name) && code.group().equals(name + " ");
+        boolean mayBeWord = WORD_CODES.contains(name) && isSpaced(code);
         return !mayBeWord && (PROSE_CODES.contains(name) || CLOSING_CODES.contains(name));
+    }
+
+    /**
+     * A further line of a headline in capitals may start with "IN" or "BY".
+     *
+     * @param spaced whether one space followed the headline's own code, so that it may follow the author's too
+     */
+    private static boolean endsHeadline(Matcher code, ExportLine line, boolean spaced) {
+        boolean mayBeWord = isSpaced(code) && line.text().codePoints().noneMatch(Character::isLowerCase);
+        String name = code.group(1);
+        return !mayBeWord || CODES_BELOW_HEADLINE.contains(name) || (spaced && name.equals("BY"));
+    }
+
+    /** Returns whether one space follows a code, and not a tab, a bar or the end of its line. */
+    private static boolean isSpaced(Matcher code) {
+        return code.group().equals(code.group(1) + " ");
     }
 
     private static boolean isUncoded(String code, Map<String, String> fields, ExportLine line) {

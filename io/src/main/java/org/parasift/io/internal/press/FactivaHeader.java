@@ -55,11 +55,20 @@ final class FactivaHeader {
         return ExportLines.find(lines, date + 1, TIME.asMatchPredicate().negate());
     }
 
-    private static int dateIndex(List<String> lines) {
-        for (int i = 1; i < lines.size(); i++) {
-            if (WORD_COUNT.matcher(lines.get(i - 1)).matches() && PressDate.isDateLine(lines.get(i))) {
+    /** Returns the index of the word count above a date, or -1. */
+    static int countIndex(List<String> lines) {
+        for (int i = 0; i + 1 < lines.size(); i++) {
+            if (WORD_COUNT.matcher(lines.get(i)).matches() && PressDate.isDateLine(lines.get(i + 1))) {
                 return i;
             }
+        }
+        return -1;
+    }
+
+    private static int dateIndex(List<String> lines) {
+        int count = countIndex(lines);
+        if (count >= 0) {
+            return count + 1;
         }
         return ExportLines.find(
                 lines,

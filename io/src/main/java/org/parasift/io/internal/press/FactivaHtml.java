@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jsoup.nodes.Element;
+import org.jsoup.nodes.Node;
 import org.jsoup.select.Elements;
 
 /**
@@ -75,14 +75,23 @@ final class FactivaHtml {
         int start = ExportLines.find(blocks, header, FactivaHtml::isBody);
         List<String> lines =
                 blocks.subList(header, start).stream().map(Element::text).toList();
-        Citation citation =
-                FactivaHeader.below(title(article) + " " + subheading(blocks.subList(header, start)), lines);
-        if (start == blocks.size()) {
-            return citation.withText("");
+        int subheading = ExportLines.find(blocks.subList(0, start), header, block -> !isSubheading(block)) - header;
+        String title = title(article) + " " + String.join(" ", lines.subList(0, subheading));
+        Citation citation = FactivaHeader.below(title, lines);
+        int count = Math.max(subheading, FactivaHeader.countIndex(lines));
+        List<Node> body = new ArrayList<>(doubtful(blocks.subList(header + subheading, header + count)));
+        if (start < blocks.size()) {
+            removeClosingFields(blocks);
+            body.addAll(article.childNodes().subList(blocks.get(start).siblingIndex(), article.childNodeSize()));
         }
-        removeClosingFields(blocks);
-        return citation.withHtml(
-                article.childNodes().subList(blocks.get(start).siblingIndex(), article.childNodeSize()));
+        return body.isEmpty() ? citation.withText("") : citation.withHtml(body);
+    }
+
+    /** Selects the blocks above the word count that may belong to the headline. The author and a credit follow them. */
+    private static List<Element> doubtful(List<Element> blocks) {
+        return blocks.stream()
+                .takeWhile(block -> !block.hasClass("author") && Headlines.mayBelong(block.text()))
+                .toList();
     }
 
     /** Paragraphs without a class follow the body: captions and notes, then the publisher and the accession number. */
@@ -126,12 +135,9 @@ final class FactivaHtml {
                 : headline.text().replaceFirst("^\\d+\\) ", "");
     }
 
-    /** Returns the further lines of a headline, which precede the author and the word count. */
-    private static String subheading(List<Element> header) {
-        return header.stream()
-                .takeWhile(block -> block.selectFirst(HEADLINE) != null || isUnmarkedSubheading(block))
-                .map(Element::text)
-                .collect(Collectors.joining(" "));
+    /** Returns whether a block is a further line of a headline. These precede the author and the word count. */
+    private static boolean isSubheading(Element block) {
+        return block.selectFirst(HEADLINE) != null || isUnmarkedSubheading(block);
     }
 
     private static boolean isUnmarkedSubheading(Element block) {

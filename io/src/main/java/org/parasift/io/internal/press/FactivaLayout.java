@@ -1,10 +1,12 @@
 package org.parasift.io.internal.press;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads an article of Factiva's RTF. It has a {@link FactivaHeader} that goes on with the page, language and copyright,
@@ -48,7 +50,7 @@ final class FactivaLayout {
 
     /**
      * Returns the index of the headline above a word count. Factiva leaves a blank line below it. In a file that has lost
-     * that, it is the longest line that is not a byline.
+     * that, it is the longest line above the byline.
      */
     static int headline(List<ExportLine> lines, int count) {
         if (isCompact(lines, count + 1)) {
@@ -60,7 +62,7 @@ final class FactivaLayout {
             }
         }
         int longest = count;
-        for (int i = count - 1; i >= Math.max(0, count - MAX_LINES_ABOVE_COUNT); i--) {
+        for (int i = bylineAboveCredit(lines, count) - 1; i >= Math.max(0, count - MAX_LINES_ABOVE_COUNT); i--) {
             ExportLine line = lines.get(i);
             if (longest < count && ExportLines.isLongProse(line.text())) {
                 break;
@@ -73,6 +75,16 @@ final class FactivaLayout {
             }
         }
         return longest;
+    }
+
+    /** Returns the index of a byline between a headline and a credit such as "Special to The Courier", or else {@code count}. */
+    private static int bylineAboveCredit(List<ExportLine> lines, int count) {
+        int byline = count - 2;
+        boolean found = byline > 0
+                && Headlines.namesAuthor(lines.get(byline).text())
+                && !lines.get(byline + 1).afterGap()
+                && !ExportLines.isProse(lines.get(byline - 1).text());
+        return found ? byline : count;
     }
 
     /** Returns whether the lines after the last article are the table with the search's terms and time. */
@@ -108,16 +120,28 @@ final class FactivaLayout {
         int count = counted ? date - 1 : date;
         int known = headline(lines, count);
         int headline = known < count ? Headlines.start(lines, known, 0) : count;
-        String title = Headlines.join(lines.subList(headline, Headlines.end(lines, known, count)));
+        int headlineEnd = Headlines.end(lines, known, count);
+        String title = Headlines.join(lines.subList(headline, headlineEnd));
         List<String> texts = ExportLine.texts(lines);
         int source = FactivaHeader.sourceIndex(texts, date);
         boolean hasSource = source < texts.size() && FactivaHeader.isSource(texts.get(source));
         Citation citation = new Citation(title, hasSource ? texts.get(source) : "", texts.get(date));
 
         int start = headerEnd(lines, date, hasSource ? source + 1 : source);
-        List<ExportLine> body = withoutClosingFields(lines.subList(start, lines.size()), citation.source());
+        List<ExportLine> body = new ArrayList<>(doubtful(lines, headline, headlineEnd, count));
+        body.addAll(withoutClosingFields(lines.subList(start, lines.size()), citation.source()));
         int signs = markers + 1 + ArticleParts.count(FactivaHeader.startsAt(lines, count));
         return new ArticleParts(citation, body, CoverPage.proseIn(lines.subList(0, headline)), signs, false);
+    }
+
+    /** Returns the doubtful lines around a title. Factiva puts the section above it, and the author below a blank line. */
+    private static List<ExportLine> doubtful(List<ExportLine> lines, int headline, int headlineEnd, int count) {
+        Stream<ExportLine> above = Headlines.doubtfulAbove(lines, headline, 0).stream();
+        if (isCompact(lines, count + 1) && lines.get(headlineEnd).afterGap()) {
+            return above.dropWhile(line -> !Headlines.isPhrase(line.text())).toList();
+        }
+        return Stream.concat(above, Headlines.doubtfulBelow(lines.subList(headlineEnd, count)).stream())
+                .toList();
     }
 
     /** Returns the index of the body. A short line belongs to the header only if a sign of its end follows. */

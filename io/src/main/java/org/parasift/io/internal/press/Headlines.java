@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the further lines of a headline in a header without labels. Only their wording tells them from a section or an
- * author, so a line that could be either counts as part of the headline.
+ * author. A line that reads as a headline joins the title. One that could be either is <em>doubtful</em>, and begins the
+ * body, where the model classifies it like any other paragraph.
  */
 final class Headlines {
     static final int MAX_LINES = 5;
@@ -51,6 +52,39 @@ final class Headlines {
         return end;
     }
 
+    /** Returns the doubtful lines directly above a title. A blank line sets off a cover page, unless that is one line. */
+    static List<ExportLine> doubtfulAbove(List<ExportLine> lines, int title, int limit) {
+        List<ExportLine> notes = CoverPage.proseIn(lines.subList(limit, title));
+        int start = title;
+        while (start > Math.max(limit, title - MAX_LINES + 1)) {
+            ExportLine line = lines.get(start - 1);
+            String text = line.text();
+            boolean setOff = lines.get(start).afterGap() && (title > 1 || ExportLines.isCounter(text));
+            boolean repeated = text.equals(lines.get(title).text());
+            if (setOff || repeated || isCover(line) || notes.contains(line) || !mayBelong(text)) {
+                break;
+            }
+            start--;
+        }
+        return lines.subList(start, title);
+    }
+
+    /** Returns the doubtful ones of the lines between a title and the next part of its header. A byline ends them. */
+    static List<ExportLine> doubtfulBelow(List<ExportLine> lines) {
+        return lines.stream().takeWhile(line -> mayBelong(line.text())).toList();
+    }
+
+    /** Returns whether a line may be part of a headline, as "By Friday, envoys leave" may but "By Ann Writer" may not. */
+    static boolean mayBelong(String line) {
+        return !namesAuthor(line) && !ExportLines.isNotice(line);
+    }
+
+    /** Returns whether a line is certainly a byline. */
+    static boolean namesAuthor(String line) {
+        return BYLINE.matcher(line).lookingAt()
+                && (CREDIT.matcher(line).find() || !COMMON_WORD.matcher(line).find());
+    }
+
     static String join(List<ExportLine> lines) {
         return String.join(" ", ExportLine.texts(lines));
     }
@@ -70,11 +104,25 @@ final class Headlines {
         return OPEN_END.matcher(line).find();
     }
 
-    /** The line above may also be a note, or the end of a cover page. */
     private static boolean leadsTo(ExportLine above, ExportLine line) {
-        String text = above.text();
-        boolean isCover = text.endsWith(".") || text.contains("\t") || ExportLines.isListItem(text);
-        return !line.afterGap() && !isCover && (isBroken(above, line) || isPhrase(text));
+        if (line.afterGap()) {
+            return false;
+        }
+        if (isBullet(line)) {
+            return isBullet(above) || !isCover(above);
+        }
+        return !isCover(above) && (isBroken(above, line) || isPhrase(above.text()));
+    }
+
+    /** Returns whether a line above a headline is a note, or an entry of a cover page or a table of contents. */
+    private static boolean isCover(ExportLine line) {
+        String text = line.text();
+        return text.endsWith(".") || text.contains("\t") || text.contains("....") || ExportLines.isListItem(text);
+    }
+
+    /** Some newspapers list the main points below the headline. */
+    private static boolean isBullet(ExportLine line) {
+        return line.text().startsWith("• ") && !line.text().endsWith(".");
     }
 
     private static boolean follows(ExportLine above, ExportLine line) {

@@ -20,8 +20,8 @@ final class NexisHeader {
     private static final Pattern BODY = Pattern.compile("(?:BODY|TEXT):");
     private static final Pattern DISTRIBUTOR = Pattern.compile("(?i)(?:distributed|provided) by\\b");
 
-    private static final Pattern EDITION =
-            Pattern.compile("(?iu)(?:\\S+ ){0,3}(?:[eé]dition|ausgabe)(?: \\d+)?;?|correction appended");
+    private static final Pattern EDITION = Pattern.compile("(?iu)(?:\\S+ ){0,3}(?:[eé]dition|ausgabe)(?: \\d+)?;?");
+    private static final Pattern CORRECTED = Pattern.compile("(?i)correction appended");
 
     private static final int MAX_MASTHEAD_LINES = 4;
 
@@ -149,12 +149,26 @@ final class NexisHeader {
             boolean attached = lines.get(last).afterGap()
                     && !line.afterGap()
                     && ExportLines.find(lines, end, ExportLine::afterGap) < field;
-            if (ExportLines.isLongProse(line.text()) || !(centred || attached || line.matches(EDITION))) {
+            boolean named = line.matches(EDITION) || line.matches(CORRECTED);
+            if (ExportLines.isLongProse(line.text()) || !(centred || attached || named)) {
                 break;
             }
             end++;
         }
-        return end;
+        int block = ExportLines.findLast(lines.subList(0, end), ExportLine::afterGap);
+        return block > last && isHeadline(block, end) ? block : end;
+    }
+
+    /**
+     * Returns whether lines that resemble an edition, such as "Kremlin bans Russian edition", start the headline. They do
+     * if there is no other, or if their block goes on.
+     */
+    private boolean isHeadline(int start, int end) {
+        ExportLine line = lines.get(start);
+        if (headlineField() >= 0 || line.matches(CORRECTED) || (line.isIndented() && line.matches(EDITION))) {
+            return false;
+        }
+        return end == field || (end < lines.size() && !lines.get(end).afterGap() && Headlines.isPhrase(line.text()));
     }
 
     private int wrappedEnd(int start) {

@@ -86,7 +86,7 @@ final class NexisLayout {
                 belowHeadline = true;
             } else if (line.startsWith(NexisHeader.FIELD)
                     || line.text().startsWith("BODY:")
-                    || (fieldFollows && line.startsWith(ANY_FIELD) && !isProseUpTo(index, fieldEnd(index)))) {
+                    || (fieldFollows && isUnknownField(index, belowHeadline))) {
                 int end = fieldEnd(index);
                 readField(index, end);
                 index = end;
@@ -102,6 +102,12 @@ final class NexisLayout {
             }
         }
         return index;
+    }
+
+    /** A line directly below the headline may be a subheading such as "SYRIA: envoys hope for a truce". */
+    private boolean isUnknownField(int index, boolean belowHeadline) {
+        boolean isSubheading = belowHeadline && Headlines.isPhrase(ExportLines.value(text(index)));
+        return lines.get(index).startsWith(ANY_FIELD) && !isSubheading && !isProseUpTo(index, fieldEnd(index));
     }
 
     private boolean isProseUpTo(int from, int to) {

@@ -1,5 +1,6 @@
 package org.parasift.io.internal.press;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -10,12 +11,14 @@ import java.util.regex.Pattern;
  * address, the date and perhaps an edition. The copyright and labelled fields follow. The date, the copyright and the
  * fields may each be missing, and a cover page may precede the headline.
  *
+ * @param doubtful the lines around the title that may belong to the headline
  * @param headline the index of its first line
  * @param end the index after the masthead
  * @param hasField whether it has a field such as the length
  * @param hasBookmark whether it has the bookmark of an article
  */
-record NexisUniHeader(Citation citation, int headline, int end, boolean hasField, boolean hasBookmark) {
+record NexisUniHeader(
+        Citation citation, List<ExportLine> doubtful, int headline, int end, boolean hasField, boolean hasBookmark) {
     private static final Pattern FIELD = Pattern.compile("(?:Section|Length|Byline|Dateline|Highlight):");
 
     /** The length in any language. Nexis puts a no-break space after a label. */
@@ -72,8 +75,9 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
             return Optional.empty();
         }
         int known = headline(lines, first, source);
-        boolean isFirst = known == source || lines.get(known).hasBookmark(ExportMarkers.BOOKMARK);
-        int headline = isFirst ? known : Headlines.start(lines, known, belowCover(lines, first, known));
+        boolean isMarked = known == source || lines.get(known).hasBookmark(ExportMarkers.BOOKMARK);
+        int top = isMarked ? known : belowCover(lines, first, known);
+        int headline = Headlines.start(lines, known, top);
         int collection = ExportLines.find(lines.subList(0, source), known + 1, line -> line.matches(COLLECTION));
         int paragraphEnd = ExportLines.find(
                 lines.subList(0, source), known + 1, line -> !line.formatting().continued());
@@ -82,9 +86,14 @@ record NexisUniHeader(Citation citation, int headline, int end, boolean hasField
                 Headlines.join(lines.subList(headline, headlineEnd)),
                 lines.get(source).text(),
                 date < 0 ? "" : withoutAddress(lines.get(date)));
+        List<ExportLine> doubtful = new ArrayList<>(Headlines.doubtfulAbove(lines, headline, top));
+        if (!isMarked && headlineEnd < collection) {
+            doubtful.addAll(Headlines.doubtfulBelow(lines.subList(headlineEnd, collection)));
+        }
         List<ExportLine> header = lines.subList(headline, lines.size());
         return Optional.of(new NexisUniHeader(
                 citation,
+                doubtful,
                 headline,
                 date >= 0 && hasProse(lines, date + 1, end) ? date + 1 : end,
                 header.stream().anyMatch(NexisUniHeader::isField),

@@ -57,7 +57,8 @@ final class NexisUniLayout {
 
     private static ArticleParts parts(
             List<ExportLine> lines, NexisUniHeader header, int heading, boolean hasBody, boolean hasEnd) {
-        List<ExportLine> body = proseInHeader(lines.subList(header.end(), heading), hasBody);
+        List<ExportLine> body = new ArrayList<>(header.doubtful());
+        body.addAll(proseInHeader(lines.subList(header.end(), heading), hasBody));
         List<List<ExportLine>> sections = sections(lines.subList(heading, lines.size()));
         for (int i = 0; i < sections.size(); i++) {
             List<ExportLine> section = sections.get(i);

@@ -41,6 +41,9 @@ final class ProQuestLayout {
         int anchor = ProQuestIndex.anchor(lines);
         String headline = Headlines.join(piece.subList(title, titleEnd));
         List<ExportLine> body = body(lines, label, anchor, headline);
+        List<ExportLine> doubtful = new ArrayList<>(hasTitle ? doubtful(lines, sign - titleEnd) : List.of());
+        doubtful.removeAll(body);
+        body.addAll(0, doubtful);
         List<ExportLine> outside = new ArrayList<>(CoverPage.proseIn(piece.subList(0, title)));
         if (anchor < lines.size() && (label < anchor || label == lines.size())) {
             outside.addAll(CoverPage.proseIn(withoutFields(lines.subList(anchor, lines.size()))));
@@ -97,6 +100,24 @@ final class ProQuestLayout {
             end++;
         }
         return end;
+    }
+
+    /**
+     * Returns the doubtful lines below a title. They end at a field in any language, but where blank lines set off the
+     * fields, a line above the first of them may be "Syria: envoys hope for a truce".
+     */
+    private static List<ExportLine> doubtful(List<ExportLine> belowTitle, int sign) {
+        int limit = Math.max(0, Math.min(sign, Headlines.MAX_LINES));
+        int known = ExportLines.find(belowTitle.subList(0, limit), 0, ProQuestHeader::isHeaderField);
+        int gap = ExportLines.find(belowTitle, 0, ExportLine::afterGap);
+        int end = ExportLines.find(belowTitle.subList(0, known), gap <= known ? gap : 0, ProQuestLayout::mayBeField);
+        return Headlines.doubtfulBelow(belowTitle.subList(0, end));
+    }
+
+    /** The citation and the link to the document may have no label. */
+    private static boolean mayBeField(ExportLine line) {
+        String text = line.text();
+        return ExportLines.isField(text) || ProQuestCitation.isInfo(text) || text.contains("ProQuest");
     }
 
     private static boolean isText(ExportLine line) {

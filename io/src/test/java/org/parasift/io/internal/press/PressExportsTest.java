@@ -205,6 +205,18 @@ class PressExportsTest {
         assertThat(html(article)).singleElement().asString().contains("Talks resume", "Envoys want peace");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+        <div class="article enArticle"><div>World</div><div id="hd">Talks resume</div><div>Envoys Hopeful</div>
+        <div class="author">A. Writer</div><div>Special to The Courier</div><div>9 words</div>
+        <div>4 March 2031</div><div>The Courier</div><p class="articleParagraph">One.</p></div>""", """
+        <article><header><b class="DocPublicationName">The Courier</b><b class="DocHeader">4 mars 2031</b><p>World</p>
+        <div class="titreArticle"><p class="titreArticleVisu">Talks resume</p></div><p>Envoys Hopeful</p>
+        <p>Par A. Writer</p></header><p>One.</p></article>"""})
+    void aNameBelowTheHeadlineInHtmlBeginsTheText(String article) {
+        assertThat(html(article)).containsExactly(TALKS + "Envoys Hopeful/One.");
+    }
+
     private static String nexis(String alignment, String blocks) {
         return blocks.replaceAll(
                         "(\\d)([^/]*)/?", "<BR><DIV><P CLASS=" + alignment + "><SPAN CLASS=c$1>$2</SPAN></P></DIV>")
