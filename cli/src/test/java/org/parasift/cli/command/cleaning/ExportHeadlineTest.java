@@ -98,6 +98,14 @@ class ExportHeadlineTest {
     }
 
     @Test
+    void aPhraseDropsOnlyItsOwnLineOfAHeadline() throws IOException {
+        Path file =
+                Files.writeString(root.resolve("a.txt"), EXPORT.replace("Talks resume", "Talks resume\nTruce holds"));
+        assertThat(out("clean", file, "--drop", "truce holds")).startsWith("Talks resume\n\n" + TALKS);
+        assertThat(out("clean", file, "--drop", "talks resume")).startsWith("Truce holds\n\n" + TALKS);
+    }
+
+    @Test
     void theIdOfAWholeFileSelectsItsArticles() throws IOException {
         export("in/may/a.DOCX");
         Files.copy(FACTIVA, root.resolve("in/Factiva.html"));

@@ -1,12 +1,15 @@
 package org.parasift.io.internal.write;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
+import org.parasift.text.Paragraph;
 
 /** Puts the title of an article from a press export above its text, in the outputs that have no field for it. */
 public final class ExportHeadings {
@@ -30,28 +33,48 @@ public final class ExportHeadings {
 
     /** Returns what precedes a cleaned text. It is empty if the text has its headline, or the user has excluded it. */
     static String aboveCleaned(Document.Text text, CleanedArticle result) {
-        if (!isExported(text) || result.isDroppedByTopicFilter() || isDroppedByPhrase(text, result)) {
+        if (!isExported(text) || result.isDroppedByTopicFilter()) {
             return "";
         }
-        return heading(text, result.text(), text.origin().structure().isPresent());
+        return heading(
+                text,
+                titleWithoutDroppedLines(text, result),
+                result.text(),
+                text.origin().structure().isPresent());
     }
 
     /** Returns what precedes a text that is written without cleaning. A text export still has its header. */
     static String aboveOriginal(Document.Text text) {
         return isExported(text) && text.origin().format() != Format.TEXT
-                ? heading(text, text.article().text(), false)
+                ? heading(text, title(text), text.article().text(), false)
                 : "";
     }
 
-    private static boolean isDroppedByPhrase(Document.Text text, CleanedArticle result) {
-        return PressExports.headlineIn(text.article().text(), text.title()).stream()
-                .filter(line -> line.index() < result.verdicts().size() && result.isRemoved(line.index()))
-                .flatMap(line -> result.rule(line.index()).stream())
-                .anyMatch(rule -> rule.startsWith("phrase: "));
+    /** A phrase rule removes only the lines of the headline that it matches. */
+    private static String titleWithoutDroppedLines(Document.Text text, CleanedArticle result) {
+        List<Paragraph> lines = PressExports.headlineIn(text.article().text(), text.title());
+        if (lines.stream().noneMatch(line -> isDroppedByPhrase(line, result))) {
+            return title(text);
+        }
+        return lines.stream()
+                .filter(line -> !isDroppedByPhrase(line, result))
+                .map(text.article()::text)
+                .collect(Collectors.joining(" "));
     }
 
-    private static String heading(Document.Text text, String body, boolean markdown) {
-        String title = text.origin().rows().get(0).cell(PressArticle.COLUMNS.indexOf("title"));
+    private static boolean isDroppedByPhrase(Paragraph line, CleanedArticle result) {
+        return line.index() < result.verdicts().size()
+                && result.isRemoved(line.index())
+                && result.rule(line.index())
+                        .filter(rule -> rule.startsWith("phrase: "))
+                        .isPresent();
+    }
+
+    private static String title(Document.Text text) {
+        return text.origin().rows().get(0).cell(PressArticle.COLUMNS.indexOf("title"));
+    }
+
+    private static String heading(Document.Text text, String title, String body, boolean markdown) {
         if (title.isEmpty() || !PressExports.headlineIn(body, title).isEmpty()) {
             return "";
         }
