@@ -396,6 +396,29 @@ class LauncherTest {
     }
 
     @Test
+    void aBuildThatDiedWithTheLaunchersOwnPidDoesNotBlockIt() throws Exception {
+        Files.createDirectory(root.resolve(".building"));
+        Path reusing = folder.resolve("reusing");
+        script(reusing, """
+                echo $$ >"${1%/*}/.building/pid"
+                exec sh "$@"
+                """);
+        launch(reusing, folder, Map.of(), launcher.toString(), "train").succeeded();
+        assertThat(builds()).hasSize(1);
+    }
+
+    @Test
+    void anOldLockWithThePidOfAnotherProcessIsReported() throws Exception {
+        Path lock = Files.createDirectory(root.resolve(".building"));
+        long pid = ProcessHandle.current().pid();
+        Files.writeString(lock.resolve("pid"), pid + "\n");
+        Files.setLastModifiedTime(lock, FileTime.fromMillis(0));
+        Run run = launch(Map.of(), "train");
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("process " + pid, "delete " + lock.toRealPath());
+    }
+
+    @Test
     @Tag("slow")
     void aBuildThatDiedBeforeItSignedItsLockDoesNotBlockTheNext() throws Exception {
         Files.createFile(Files.createDirectory(root.resolve(".building")).resolve("pid"));
