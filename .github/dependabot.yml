@@ -16,6 +16,8 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "org.apache.lucene:*"
         update-types: ["version-update:semver-major"]
+      - dependency-name: "org.apache.opennlp:*"
+        update-types: ["version-update:semver-major"]
       - dependency-name: "com.ibm.icu:*"
         update-types: ["version-update:semver-major"]
       - dependency-name: "org.apache.poi:*"

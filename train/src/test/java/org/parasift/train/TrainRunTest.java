@@ -24,6 +24,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.fit.TrainerSpec;
+import org.tribuo.Tribuo;
 
 class TrainRunTest {
     private static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
@@ -54,7 +55,7 @@ class TrainRunTest {
         assertThat(manifest.get("data.sha256.labels.csv").asText()).hasSize(64);
         assertThat(manifest.get("trainer").asText()).isEqualTo(TrainerSpec.USUAL.toString());
         assertThat(manifest.get("calibration").asText()).contains("log loss on 4 held-out folds: none ");
-        assertThat(manifest.get("version.tribuo").asText()).isEqualTo("4.3.2");
+        assertThat(manifest.get("version.tribuo").asText()).isEqualTo(Tribuo.VERSION);
         assertThat(manifest.get("version.parasift").asText()).matches("\\d.*");
         assertThat(ModelFile.read(result.modelFile()).manifest())
                 .containsAllEntriesOf(new ObjectMapper()
