@@ -43,7 +43,7 @@ final class ArticleBoundaries {
             header = index;
         } else if (FactivaHeader.startsAt(lines, index)) {
             if (header >= 0) {
-                startAt(header + 1 + FactivaLayout.headline(belowHeader(), index - header - 1));
+                startAt(header + 1 + FactivaHeadline.index(belowHeader(), index - header - 1));
             }
             header = index;
         } else if (NexisUniLayout.isHeading(line)) {

@@ -1,7 +1,9 @@
 package org.parasift.io.internal.press;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +20,9 @@ record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> o
 
     ArticleParts {
         body = body.stream().filter(line -> !line.text().isEmpty()).toList();
-        outside = List.copyOf(outside);
+        outside = outside.stream()
+                .filter(Predicate.not(new HashSet<>(body)::contains))
+                .toList();
     }
 
     /** Returns the parts of lines that no layout knows. */

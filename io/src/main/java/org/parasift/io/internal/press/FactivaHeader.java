@@ -75,4 +75,11 @@ final class FactivaHeader {
                 0,
                 line -> PressDate.isDateLine(line) && PressDate.iso(line).isPresent());
     }
+
+    /** Returns whether the header is a block of lines with a blank one below it, as Factiva writes it. */
+    static boolean isCompact(List<ExportLine> lines, int date) {
+        List<ExportLine> header = lines.subList(0, Math.min(lines.size(), date + MAX_LINES_BELOW_DATE));
+        int gap = ExportLines.find(header, date, ExportLine::afterGap);
+        return gap > date + 1 && gap < header.size();
+    }
 }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Reads an article of Factiva's RTF. It has a {@link FactivaHeader} that goes on with the page, language and copyright,
@@ -30,8 +29,6 @@ final class FactivaLayout {
 
     private static final Pattern CLOCK = Pattern.compile("\\d:\\d\\d");
 
-    private static final int MAX_LINES_ABOVE_COUNT = 4;
-
     private FactivaLayout() {}
 
     static Optional<ArticleParts> read(List<ExportLine> piece) {
@@ -46,45 +43,6 @@ final class FactivaLayout {
         return FactivaFields.read(lines, markers)
                 .or(() -> dateIndex(lines, markers > 0).map(date -> parts(lines, date, markers)))
                 .map(parts -> parts.withOutside(notes));
-    }
-
-    /**
-     * Returns the index of the headline above a word count. Factiva leaves a blank line below it. In a file that has lost
-     * that, it is the longest line above the byline.
-     */
-    static int headline(List<ExportLine> lines, int count) {
-        if (isCompact(lines, count + 1)) {
-            for (int i = count; i > 0 && i >= count - 2; i--) {
-                boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(Headlines.BYLINE);
-                if (lines.get(i).afterGap() && onlyByline && isHeadline(lines.get(i - 1))) {
-                    return i - 1;
-                }
-            }
-        }
-        int longest = count;
-        for (int i = bylineAboveCredit(lines, count) - 1; i >= Math.max(0, count - MAX_LINES_ABOVE_COUNT); i--) {
-            ExportLine line = lines.get(i);
-            if (longest < count && ExportLines.isLongProse(line.text())) {
-                break;
-            }
-            if (isHeadline(line)
-                    && !line.startsWith(Headlines.BYLINE)
-                    && (longest == count
-                            || line.text().length() >= lines.get(longest).text().length())) {
-                longest = i;
-            }
-        }
-        return longest;
-    }
-
-    /** Returns the index of a byline between a headline and a credit such as "Special to The Courier", or else {@code count}. */
-    private static int bylineAboveCredit(List<ExportLine> lines, int count) {
-        int byline = count - 2;
-        boolean found = byline > 0
-                && Headlines.namesAuthor(lines.get(byline).text())
-                && !lines.get(byline + 1).afterGap()
-                && !ExportLines.isProse(lines.get(byline - 1).text());
-        return found ? byline : count;
     }
 
     /** Returns whether the lines after the last article are the table with the search's terms and time. */
@@ -110,7 +68,7 @@ final class FactivaLayout {
             return date;
         }
         return first(
-                Math.min(lines.size() - 1, MAX_LINES_ABOVE_COUNT + 1),
+                Math.min(lines.size() - 1, FactivaHeadline.MAX_LINES_ABOVE_COUNT + 1),
                 i -> FactivaHeader.isDate(lines.get(i))
                         && PressDate.iso(lines.get(i).text()).isPresent());
     }
@@ -118,35 +76,22 @@ final class FactivaLayout {
     private static ArticleParts parts(List<ExportLine> lines, int date, int markers) {
         boolean counted = date > 0 && FactivaHeader.isWordCount(lines, date - 1);
         int count = counted ? date - 1 : date;
-        int known = headline(lines, count);
-        int headline = known < count ? Headlines.start(lines, known, 0) : count;
-        int headlineEnd = Headlines.end(lines, known, count);
-        String title = Headlines.join(lines.subList(headline, headlineEnd));
+        FactivaHeadline headline = FactivaHeadline.above(lines, count);
         List<String> texts = ExportLine.texts(lines);
         int source = FactivaHeader.sourceIndex(texts, date);
         boolean hasSource = source < texts.size() && FactivaHeader.isSource(texts.get(source));
-        Citation citation = new Citation(title, hasSource ? texts.get(source) : "", texts.get(date));
+        Citation citation = new Citation(headline.title(), hasSource ? texts.get(source) : "", texts.get(date));
 
         int start = headerEnd(lines, date, hasSource ? source + 1 : source);
-        List<ExportLine> body = new ArrayList<>(doubtful(lines, headline, headlineEnd, count));
+        List<ExportLine> body = new ArrayList<>(headline.doubtful());
         body.addAll(withoutClosingFields(lines.subList(start, lines.size()), citation.source()));
         int signs = markers + 1 + ArticleParts.count(FactivaHeader.startsAt(lines, count));
-        return new ArticleParts(citation, body, CoverPage.proseIn(lines.subList(0, headline)), signs, false);
-    }
-
-    /** Returns the doubtful lines around a title. Factiva puts the section above it, and the author below a blank line. */
-    private static List<ExportLine> doubtful(List<ExportLine> lines, int headline, int headlineEnd, int count) {
-        Stream<ExportLine> above = Headlines.doubtfulAbove(lines, headline, 0).stream();
-        if (isCompact(lines, count + 1) && lines.get(headlineEnd).afterGap()) {
-            return above.dropWhile(line -> !Headlines.isPhrase(line.text())).toList();
-        }
-        return Stream.concat(above, Headlines.doubtfulBelow(lines.subList(headlineEnd, count)).stream())
-                .toList();
+        return new ArticleParts(citation, body, CoverPage.proseIn(lines.subList(0, headline.start())), signs, false);
     }
 
     /** Returns the index of the body. A short line belongs to the header only if a sign of its end follows. */
     private static int headerEnd(List<ExportLine> lines, int date, int belowSource) {
-        boolean compact = isCompact(lines, date);
+        boolean compact = FactivaHeader.isCompact(lines, date);
         int end = belowSource;
         boolean credited = false;
         for (int i = end; i < Math.min(lines.size(), date + FactivaHeader.MAX_LINES_BELOW_DATE); i++) {
@@ -173,17 +118,6 @@ final class FactivaLayout {
 
     private static boolean isGapBelow(List<ExportLine> lines, int index) {
         return index + 1 < lines.size() && lines.get(index + 1).afterGap();
-    }
-
-    /** Returns whether the header is a block of lines with a blank one below it, as Factiva writes it. */
-    private static boolean isCompact(List<ExportLine> lines, int date) {
-        List<ExportLine> header = lines.subList(0, Math.min(lines.size(), date + FactivaHeader.MAX_LINES_BELOW_DATE));
-        int gap = ExportLines.find(header, date, ExportLine::afterGap);
-        return gap > date + 1 && gap < header.size();
-    }
-
-    private static boolean isHeadline(ExportLine line) {
-        return !line.text().startsWith("•");
     }
 
     /** Leaves out the index terms and one publisher. A name that ends a list of names belongs to the story. */

@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /**
  * Finds the further lines of a headline in a header without labels. Only their wording tells them from a section or an
  * author. A line that reads as a headline joins the title. One that could be either is <em>doubtful</em>, and begins the
- * body, where the model classifies it like any other paragraph.
+ * body, where the model classifies it like any other paragraph. If even the title is only a guess among names, they all
+ * join it.
  */
 final class Headlines {
     static final int MAX_LINES = 5;
@@ -27,6 +28,7 @@ final class Headlines {
     private static final Pattern UNCASED_PHRASE = Pattern.compile("(?:\\p{Lo}[\\p{M}\\p{P}\\h]*+){12}");
 
     private static final Pattern NAME_SEPARATOR = Pattern.compile("[,;/&|(]| (?:and|und|et|y|e|en) ");
+    private static final Pattern NAME = Pattern.compile("\\p{Lu}[\\p{L}\\p{M}-]++\\h\\p{Lu}[\\p{L}\\p{M}-]++");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2}\\H*+");
 
     private static final int MIN_WORDS = 3;
@@ -52,7 +54,31 @@ final class Headlines {
         return end;
     }
 
-    /** Returns the doubtful lines directly above a title. A blank line sets off a cover page, unless that is one line. */
+    /**
+     * Returns the first index of the run of names that includes a line. If the layout does not show the headline, any of
+     * "World News", "Truce Holds" and "Ann Writer" could be it, so all of them form the title.
+     */
+    static int startOfNames(List<ExportLine> lines, int index, int limit) {
+        int start = index;
+        while (start > Math.max(limit, index - MAX_LINES + 1) && areNames(lines.get(start - 1), lines.get(start))) {
+            start--;
+        }
+        return start;
+    }
+
+    /** Returns the index after the run of names that includes a line; see {@link #startOfNames}. */
+    static int endOfNames(List<ExportLine> lines, int index, int limit) {
+        int end = Math.min(index + 1, limit);
+        while (end < limit && areNames(lines.get(end - 1), lines.get(end))) {
+            end++;
+        }
+        return end;
+    }
+
+    /**
+     * Returns the doubtful lines directly above a title. A blank line sets off a cover page, unless that is one line. A
+     * single sentence with no blank line below it may be a note or a headline, such as "Talks resume in the U.S.".
+     */
     static List<ExportLine> doubtfulAbove(List<ExportLine> lines, int title, int limit) {
         List<ExportLine> notes = CoverPage.proseIn(lines.subList(limit, title));
         int start = title;
@@ -61,7 +87,10 @@ final class Headlines {
             String text = line.text();
             boolean setOff = lines.get(start).afterGap() && (title > 1 || ExportLines.isCounter(text));
             boolean repeated = text.equals(lines.get(title).text());
-            if (setOff || repeated || isCover(line) || notes.contains(line) || !mayBelong(text)) {
+            boolean endsProse = start > limit + 1 && !line.afterGap() && notes.contains(lines.get(start - 2));
+            boolean isNote = (notes.contains(line) || text.endsWith("."))
+                    && (lines.get(start).afterGap() || endsProse);
+            if (setOff || repeated || isEntry(text) || isNote || !mayBelong(text)) {
                 break;
             }
             start--;
@@ -104,6 +133,16 @@ final class Headlines {
         return OPEN_END.matcher(line).find();
     }
 
+    private static boolean areNames(ExportLine above, ExportLine line) {
+        return !line.afterGap() && !line.text().equals(above.text()) && isName(above) && isName(line);
+    }
+
+    /** Returns whether a line has the form of "Ann Writer" or "Ann Writer and Ben Author". */
+    private static boolean isName(ExportLine line) {
+        return !isByline(line.text())
+                && NAME_SEPARATOR.splitAsStream(line.text()).map(String::strip).allMatch(NAME.asMatchPredicate());
+    }
+
     private static boolean leadsTo(ExportLine above, ExportLine line) {
         if (line.afterGap()) {
             return false;
@@ -116,8 +155,11 @@ final class Headlines {
 
     /** Returns whether a line above a headline is a note, or an entry of a cover page or a table of contents. */
     private static boolean isCover(ExportLine line) {
-        String text = line.text();
-        return text.endsWith(".") || text.contains("\t") || text.contains("....") || ExportLines.isListItem(text);
+        return line.text().endsWith(".") || isEntry(line.text());
+    }
+
+    private static boolean isEntry(String line) {
+        return line.contains("\t") || line.contains("....") || ExportLines.isListItem(line);
     }
 
     /** Some newspapers list the main points below the headline. */

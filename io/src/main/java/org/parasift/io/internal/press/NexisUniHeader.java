@@ -34,6 +34,7 @@ record NexisUniHeader(
     private static final int MAX_HEADER_LINES = 40;
     private static final int MAX_MASTHEAD_LINES = 8;
     private static final int MAX_LINES_FROM_DATE = 5;
+    private static final int MIN_LINES_ABOVE_COVER_FIELD = 2;
 
     /** Reads the header above the heading of a body. */
     static Optional<NexisUniHeader> above(List<ExportLine> lines, int heading) {
@@ -82,6 +83,10 @@ record NexisUniHeader(
         int paragraphEnd = ExportLines.find(
                 lines.subList(0, source), known + 1, line -> !line.formatting().continued());
         int headlineEnd = Math.max(paragraphEnd, Headlines.end(lines, known, collection));
+        if (!isMarked && headlineEnd == headline + 1) {
+            headline = Headlines.startOfNames(lines, known, top);
+            headlineEnd = Headlines.endOfNames(lines, known, collection);
+        }
         Citation citation = new Citation(
                 Headlines.join(lines.subList(headline, headlineEnd)),
                 lines.get(source).text(),
@@ -145,10 +150,10 @@ record NexisUniHeader(
         return opens || lines.get(nearest).matches(COLLECTION) ? farther : nearest;
     }
 
-    /** A cover page ends with fields such as the search terms. A first line with a colon is a headline. */
+    /** A cover page ends with fields such as the search terms. Its first lines cannot be told from a headline with a colon. */
     private static int belowCover(List<ExportLine> lines, int first, int headline) {
         int field = last(
-                Math.max(1, first),
+                Math.max(MIN_LINES_ABOVE_COVER_FIELD, first),
                 headline,
                 i -> ExportLines.isField(lines.get(i).text()));
         return field < 0 ? first : headline;

@@ -14,6 +14,7 @@ final class ProQuestCitation {
     private static final Pattern INFO = Pattern.compile("Publication info");
     private static final Pattern SOURCE = publicationLabel("t[ií]t|名称|名稱|标题|標題|タイトル|제목");
     private static final Pattern DATE = publicationLabel("dat[eau]|fecha|日|날짜|일");
+    private static final Pattern TRANSLATED_INFO = publicationLabel("info|信息|資訊|情報|정보");
 
     private static final int MAX_INFO_LENGTH = 250;
 
@@ -31,6 +32,11 @@ final class ProQuestCitation {
     static boolean isPublicationField(String line) {
         String label = ExportLines.label(line);
         return SOURCE.matcher(label).matches() || DATE.matcher(label).matches();
+    }
+
+    /** Returns whether a line has the label "Publication info" in any language. */
+    static boolean hasInfoLabel(String line) {
+        return TRANSLATED_INFO.matcher(ExportLines.label(line)).matches();
     }
 
     /** Returns whether a line cites a publication with its place and date, with or without a label. */

@@ -15,6 +15,10 @@ final class ProQuestHeader {
 
     static final Pattern HEADER_FIELD = Pattern.compile("(?:Author|Publication info|Links):");
 
+    /** The labels of the author and the links in the languages of {@link #FULL_TEXT}. */
+    static final Pattern TRANSLATED_FIELD = label("aut(?:h?or|eur|ore)(?:e?s|en)?|автор|yazar|作者|著者|저자"
+            + "|liens|enlaces|collegamenti|koppelingen|łącza|ссылки|bağlantılar|链接|連結|リンク|링크");
+
     /** The lines that ProQuest adds to a header or a text, and its placeholders for a missing one. */
     static final Pattern OWN_LINE = Pattern.compile("(?i)ProQuest document link|https?://(?=\\S*?/docview/)\\S++"
             + "|Enlarge this image\\.|(?:None|Not) available\\.?|Word count: \\d++|Full text|Details");

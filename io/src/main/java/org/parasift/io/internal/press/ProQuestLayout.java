@@ -41,7 +41,8 @@ final class ProQuestLayout {
         int anchor = ProQuestIndex.anchor(lines);
         String headline = Headlines.join(piece.subList(title, titleEnd));
         List<ExportLine> body = body(lines, label, anchor, headline);
-        List<ExportLine> doubtful = new ArrayList<>(hasTitle ? doubtful(lines, sign - titleEnd) : List.of());
+        List<ExportLine> doubtful =
+                new ArrayList<>(hasTitle ? doubtful(lines, sign - titleEnd, label < lines.size()) : List.of());
         doubtful.removeAll(body);
         body.addAll(0, doubtful);
         List<ExportLine> outside = new ArrayList<>(CoverPage.proseIn(piece.subList(0, title)));
@@ -103,21 +104,28 @@ final class ProQuestLayout {
     }
 
     /**
-     * Returns the doubtful lines below a title. They end at a field in any language, but where blank lines set off the
-     * fields, a line above the first of them may be "Syria: envoys hope for a truce".
+     * Returns the doubtful lines below a title, such as "Syria: envoys hope for a truce". They end at the first field. If
+     * the language of the labels is unknown, any label counts, except above the blank line that sets off the fields.
      */
-    private static List<ExportLine> doubtful(List<ExportLine> belowTitle, int sign) {
+    private static List<ExportLine> doubtful(List<ExportLine> belowTitle, int sign, boolean knowsLabels) {
         int limit = Math.max(0, Math.min(sign, Headlines.MAX_LINES));
         int known = ExportLines.find(belowTitle.subList(0, limit), 0, ProQuestHeader::isHeaderField);
         int gap = ExportLines.find(belowTitle, 0, ExportLine::afterGap);
-        int end = ExportLines.find(belowTitle.subList(0, known), gap <= known ? gap : 0, ProQuestLayout::mayBeField);
+        int end = ExportLines.find(
+                belowTitle.subList(0, known), gap <= known ? gap : 0, line -> mayBeField(line, knowsLabels));
         return Headlines.doubtfulBelow(belowTitle.subList(0, end));
     }
 
     /** The citation and the link to the document may have no label. */
-    private static boolean mayBeField(ExportLine line) {
+    private static boolean mayBeField(ExportLine line, boolean knowsLabels) {
         String text = line.text();
-        return ExportLines.isField(text) || ProQuestCitation.isInfo(text) || text.contains("ProQuest");
+        if (ProQuestCitation.isInfo(text) || text.contains("ProQuest")) {
+            return true;
+        }
+        boolean isLinkOrAbstract = text.contains("://") || ExportLines.isLongProse(text);
+        return line.startsWith(ProQuestHeader.TRANSLATED_FIELD)
+                || ProQuestCitation.hasInfoLabel(text)
+                || (ExportLines.isField(text) && (!knowsLabels || isLinkOrAbstract));
     }
 
     private static boolean isText(ExportLine line) {

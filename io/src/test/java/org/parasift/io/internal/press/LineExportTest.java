@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.io.internal.binary.WordParagraph;
@@ -62,6 +63,20 @@ class LineExportTest {
     void factivasContentsAndSummaryAreNotArticles(String summary) {
         assertArticles("•␉Will talks resume?␊␊" + FACTIVA + FACTIVA + summary, TALKS + "One.", TALKS + "One.");
         assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Global View␊⚑Talks resume␊␊Ann Writer|Talks resume",
+                "⚑Exclusive␊Talks resume␊␊By Ann Writer|Exclusive Talks resume",
+                "⚑Five Lives. Five Countries.␊␊Envoys Hopeful␊|Five Lives. Five Countries. Envoys Hopeful",
+                "International News␊⚑Truce Holds␊By Ann Writer|Truce Holds"
+            })
+    void factivasHeadlineBeginsAtItsBookmark(String header, String title) {
+        assertThat(word(FACTIVA.replace("Talks resume␊", header)))
+                .containsExactly(TALKS.replace("Talks resume", title) + "One.");
     }
 
     @Test
@@ -247,10 +262,12 @@ class LineExportTest {
                 .collect(Collectors.joining("\n"));
     }
 
+    /** Returns the articles of a Word file. A flag marks the paragraph with Factiva's bookmark. */
     private List<String> word(String export) {
         List<WordParagraph> paragraphs = decode(export)
                 .lines()
-                .map(line -> new WordParagraph(line.strip(), List.of(), false))
+                .map(line -> new WordParagraph(
+                        line.replace("⚑", "").strip(), line.contains("⚑") ? List.of("toc0") : List.of(), false))
                 .toList();
         return PressExports.inWord(paragraphs, warnings::add).stream()
                 .map(article -> shown(article, article.text()))

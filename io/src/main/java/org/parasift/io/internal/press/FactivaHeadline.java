@@ -1,0 +1,103 @@
+package org.parasift.io.internal.press;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The headline of a Factiva article without field codes. The section may precede it, and the author may follow it.
+ *
+ * @param start the index of the title's first line
+ * @param doubtful the lines around the title that may belong to the headline
+ */
+record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
+    static final int MAX_LINES_ABOVE_COUNT = 4;
+
+    /** The bookmark between the section and the headline, to which the table of contents links. */
+    private static final Pattern BOOKMARK = Pattern.compile("toc\\d++");
+
+    /** Without the bookmark, only a single word such as "World" is taken for the section. */
+    private static final Pattern SECTION = Pattern.compile("\\p{Lu}[\\p{L}\\p{M}]*+");
+
+    /** Reads the lines above a word count, or above the date if there is no count. */
+    static FactivaHeadline above(List<ExportLine> lines, int count) {
+        int bookmarked = ExportLines.findLast(lines.subList(0, count), line -> line.hasBookmark(BOOKMARK));
+        boolean isNear = bookmarked >= Math.max(0, count - Headlines.MAX_LINES - MAX_LINES_ABOVE_COUNT);
+        return isNear ? fromBookmark(lines, bookmarked, count) : byLayout(lines, count);
+    }
+
+    private static FactivaHeadline fromBookmark(List<ExportLine> lines, int start, int count) {
+        int gap = ExportLines.findLast(lines.subList(0, count + 1), ExportLine::afterGap);
+        int end = Headlines.end(lines, gap > start && isSetOff(lines, gap, count) ? gap - 1 : start, count);
+        return new FactivaHeadline(start, Headlines.join(lines.subList(start, end)), doubtfulBelow(lines, end, count));
+    }
+
+    private static FactivaHeadline byLayout(List<ExportLine> lines, int count) {
+        int known = index(lines, count);
+        int start = known < count ? Headlines.start(lines, known, 0) : count;
+        int end = Headlines.end(lines, known, count);
+        boolean setOff = isSetOff(lines, end, count);
+        if (!setOff && end == start + 1) {
+            start = Headlines.startOfNames(lines, known, 0);
+            end = Headlines.endOfNames(lines, known, count);
+        }
+        List<ExportLine> doubtful = new ArrayList<>(Headlines.doubtfulAbove(lines, start, 0));
+        if (setOff && !doubtful.isEmpty() && doubtful.get(0).matches(SECTION)) {
+            doubtful.remove(0);
+        }
+        doubtful.addAll(doubtfulBelow(lines, end, count));
+        return new FactivaHeadline(start, Headlines.join(lines.subList(start, end)), doubtful);
+    }
+
+    /** Returns whether a headline ends at the blank line that Factiva puts above the author. */
+    private static boolean isSetOff(List<ExportLine> lines, int end, int count) {
+        return FactivaHeader.isCompact(lines, count + 1) && lines.get(end).afterGap();
+    }
+
+    private static List<ExportLine> doubtfulBelow(List<ExportLine> lines, int end, int count) {
+        return isSetOff(lines, end, count) ? List.of() : Headlines.doubtfulBelow(lines.subList(end, count));
+    }
+
+    /**
+     * Returns the index of the headline above a word count. Factiva leaves a blank line below it. In a file that has lost
+     * that, it is the longest line above the byline.
+     */
+    static int index(List<ExportLine> lines, int count) {
+        if (FactivaHeader.isCompact(lines, count + 1)) {
+            for (int i = count; i > 0 && i >= count - 2; i--) {
+                boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(Headlines.BYLINE);
+                if (lines.get(i).afterGap() && onlyByline && isHeadline(lines.get(i - 1))) {
+                    return i - 1;
+                }
+            }
+        }
+        int longest = count;
+        for (int i = bylineAboveCredit(lines, count) - 1; i >= Math.max(0, count - MAX_LINES_ABOVE_COUNT); i--) {
+            ExportLine line = lines.get(i);
+            if (longest < count && ExportLines.isLongProse(line.text())) {
+                break;
+            }
+            if (isHeadline(line)
+                    && !line.startsWith(Headlines.BYLINE)
+                    && (longest == count
+                            || line.text().length() >= lines.get(longest).text().length())) {
+                longest = i;
+            }
+        }
+        return longest;
+    }
+
+    /** Returns the index of a byline between a headline and a credit such as "Special to The Courier", or else {@code count}. */
+    private static int bylineAboveCredit(List<ExportLine> lines, int count) {
+        int byline = count - 2;
+        boolean found = byline > 0
+                && Headlines.namesAuthor(lines.get(byline).text())
+                && !lines.get(byline + 1).afterGap()
+                && !ExportLines.isProse(lines.get(byline - 1).text());
+        return found ? byline : count;
+    }
+
+    private static boolean isHeadline(ExportLine line) {
+        return !line.text().startsWith("•");
+    }
+}
