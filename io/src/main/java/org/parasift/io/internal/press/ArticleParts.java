@@ -3,7 +3,7 @@ package org.parasift.io.internal.press;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,9 +20,8 @@ record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> o
 
     ArticleParts {
         body = body.stream().filter(line -> !line.text().isEmpty()).toList();
-        outside = outside.stream()
-                .filter(Predicate.not(new HashSet<>(body)::contains))
-                .toList();
+        Set<ExportLine> inBody = outside.isEmpty() ? Set.of() : new HashSet<>(body);
+        outside = outside.stream().filter(line -> !inBody.contains(line)).toList();
     }
 
     /** Returns the parts of lines that no layout knows. */

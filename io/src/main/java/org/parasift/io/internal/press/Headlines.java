@@ -1,13 +1,14 @@
 package org.parasift.io.internal.press;
 
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /**
  * Finds the further lines of a headline in a header without labels. Only their wording tells them from a section or an
  * author. A line that reads as a headline joins the title. One that could be either is <em>doubtful</em>, and begins the
- * body, where the model classifies it like any other paragraph. If even the title is only a guess among names, they all
- * join it.
+ * body, where the model classifies it like any other paragraph. Adjacent two-word names form the title together if the
+ * layout does not show which is the headline.
  */
 final class Headlines {
     static final int MAX_LINES = 5;
@@ -38,20 +39,12 @@ final class Headlines {
 
     /** Returns the index of the first line of the headline that includes a known line. It is at least {@code limit}. */
     static int start(List<ExportLine> lines, int known, int limit) {
-        int start = known;
-        while (start > Math.max(limit, known - MAX_LINES + 1) && leadsTo(lines.get(start - 1), lines.get(start))) {
-            start--;
-        }
-        return start;
+        return startOfRun(lines, known, limit, Headlines::leadsTo);
     }
 
     /** Returns the index after the headline that includes a known line. It is at most {@code limit}. */
     static int end(List<ExportLine> lines, int known, int limit) {
-        int end = Math.min(known + 1, limit);
-        while (end < limit && follows(lines.get(end - 1), lines.get(end))) {
-            end++;
-        }
-        return end;
+        return endOfRun(lines, known, limit, Headlines::follows);
     }
 
     /**
@@ -59,20 +52,12 @@ final class Headlines {
      * "World News", "Truce Holds" and "Ann Writer" could be it, so all of them form the title.
      */
     static int startOfNames(List<ExportLine> lines, int index, int limit) {
-        int start = index;
-        while (start > Math.max(limit, index - MAX_LINES + 1) && areNames(lines.get(start - 1), lines.get(start))) {
-            start--;
-        }
-        return start;
+        return startOfRun(lines, index, limit, Headlines::areNames);
     }
 
     /** Returns the index after the run of names that includes a line; see {@link #startOfNames}. */
     static int endOfNames(List<ExportLine> lines, int index, int limit) {
-        int end = Math.min(index + 1, limit);
-        while (end < limit && areNames(lines.get(end - 1), lines.get(end))) {
-            end++;
-        }
-        return end;
+        return endOfRun(lines, index, limit, Headlines::areNames);
     }
 
     /**
@@ -131,6 +116,24 @@ final class Headlines {
     /** Returns whether a line ends with punctuation that announces another. */
     static boolean isOpen(String line) {
         return OPEN_END.matcher(line).find();
+    }
+
+    private static int startOfRun(
+            List<ExportLine> lines, int index, int limit, BiPredicate<ExportLine, ExportLine> joined) {
+        int start = index;
+        while (start > Math.max(limit, index - MAX_LINES + 1) && joined.test(lines.get(start - 1), lines.get(start))) {
+            start--;
+        }
+        return start;
+    }
+
+    private static int endOfRun(
+            List<ExportLine> lines, int index, int limit, BiPredicate<ExportLine, ExportLine> joined) {
+        int end = Math.min(index + 1, limit);
+        while (end < limit && joined.test(lines.get(end - 1), lines.get(end))) {
+            end++;
+        }
+        return end;
     }
 
     private static boolean areNames(ExportLine above, ExportLine line) {
