@@ -5,14 +5,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.parasift.classify.Predictions.Entry;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 
 /**
- * An article of a text export, whose body lies between the fields of a database. Only the body is analyzed. This class
- * moves its results back to their places in the article, and drops the fields around them. Immutable.
+ * An article of an export, whose body may lie between the fields of a database. Only the body is analyzed. This class moves
+ * its results back to their places in the article, drops the fields and protects the {@link Subheadings}. Immutable.
  */
 final class ExportedText {
     /** The reason for the removal of a field. */
@@ -24,12 +25,14 @@ final class ExportedText {
     private final Article whole;
     private final List<Paragraph> ranges;
     private final Article body;
+    private final Subheadings subheadings;
 
     /** The index in the body of each line of the article, or -1 for a field. */
     private final int[] bodyLines;
 
     /** Creates a text whose body has the given ranges; see {@link ParagraphClassifier#forExport}. */
-    ExportedText(Article whole, List<Paragraph> ranges) {
+    ExportedText(Article whole, List<Paragraph> ranges, Subheadings subheadings) {
+        this.subheadings = subheadings;
         this.whole = whole;
         this.ranges = List.copyOf(ranges);
         this.bodyLines = new int[whole.paragraphs().size()];
@@ -98,7 +101,8 @@ final class ExportedText {
 
     /** Returns the article's predictions. Only if they are {@code divided} is a label such as "Full text:" a segment. */
     List<Verdict> verdicts(List<Verdict> ofBody, Model model, boolean divided) {
-        return merge(ofBody, model, divided, new Kind<>(verdict -> verdict, (old, moved) -> moved, field -> field));
+        Kind<Verdict> kind = new Kind<>(verdict -> verdict, (old, moved) -> moved, field -> field, verdict -> false);
+        return merge(ofBody, model, divided, kind);
     }
 
     List<Explanation> explanations(List<Explanation> ofBody, Model model, boolean divided) {
@@ -106,7 +110,8 @@ final class ExportedText {
         Kind<Explanation> kind = new Kind<>(
                 Explanation::verdict,
                 (old, moved) -> new Explanation(moved, old.label(), old.output(), old.score(), old.reasons()),
-                field -> new Explanation(field, field.label(), 0, CERTAIN, reasons));
+                field -> new Explanation(field, field.label(), 0, CERTAIN, reasons),
+                explanation -> false);
         return merge(ofBody, model, divided, kind);
     }
 
@@ -115,7 +120,8 @@ final class ExportedText {
         Kind<Entry> kind = new Kind<>(
                 Entry::verdict,
                 (old, moved) -> new Entry(old.index(), moved, old.rule()),
-                field -> new Entry(-1, field, REASON));
+                field -> new Entry(-1, field, REASON),
+                entry -> !entry.rule().isEmpty());
         return new Predictions(
                 merge(ofBody.paragraphs(), model, false, kind), merge(ofBody.segments(), model, divided, kind));
     }
@@ -126,9 +132,13 @@ final class ExportedText {
      * @param verdict reads the prediction
      * @param withVerdict replaces it
      * @param ofField creates the result of a field
+     * @param hasRule tests whether a rule has overridden the model
      */
     private record Kind<T>(
-            Function<T, Verdict> verdict, BiFunction<T, Verdict, T> withVerdict, Function<Verdict, T> ofField) {}
+            Function<T, Verdict> verdict,
+            BiFunction<T, Verdict, T> withVerdict,
+            Function<Verdict, T> ofField,
+            Predicate<T> hasRule) {}
 
     private <T> List<T> merge(List<T> ofBody, Model model, boolean divided, Kind<T> kind) {
         List<List<T>> byLine = new ArrayList<>();
@@ -146,7 +156,26 @@ final class ExportedText {
                 merged.addAll(moveTo(line, byLine.get(bodyLine(line.index())), model, divided, kind));
             }
         }
-        return merged;
+        return subheadings.lines().isEmpty() ? merged : protectSubheadings(merged, kind);
+    }
+
+    private <T> List<T> protectSubheadings(List<T> results, Kind<T> kind) {
+        if (Subheadings.goWithArticle(results.stream().map(kind.verdict).toList())) {
+            return results;
+        }
+        List<T> changed = new ArrayList<>();
+        for (T result : results) {
+            Verdict verdict = kind.verdict.apply(result);
+            boolean isFinal = kind.hasRule.test(result) || !endsInBody(verdict.paragraph());
+            changed.add(isFinal ? result : kind.withVerdict.apply(result, subheadings.protect(verdict)));
+        }
+        return changed;
+    }
+
+    /** Returns whether a line or segment is more than a field or a label. */
+    private boolean endsInBody(Paragraph range) {
+        int index = bodyLine(range.index());
+        return index >= 0 && range.end() > ranges.get(index).start();
     }
 
     private <T> List<T> moveTo(Paragraph line, List<T> segments, Model model, boolean divided, Kind<T> kind) {

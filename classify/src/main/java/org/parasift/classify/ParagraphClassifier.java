@@ -60,7 +60,7 @@ public final class ParagraphClassifier {
     /** Supplies the site, which a model that is set later may need. */
     private final Supplier<String> site;
 
-    /** The article of a text export that was configured, if any. */
+    /** The exported article that was configured, if any. */
     private final @Nullable ExportedText export;
 
     /** The markup model's scores for {@code markup.page}, computed on first use. */
@@ -206,7 +206,21 @@ public final class ParagraphClassifier {
      * @throws IllegalArgumentException if a range is out of order, or does not end with the paragraph of its index
      */
     public ParagraphClassifier forExport(Article article, List<Paragraph> body) {
-        return withExport(new ExportedText(article, body));
+        return withExport(new ExportedText(article, body, Subheadings.NONE));
+    }
+
+    /**
+     * Marks the body of an exported article as {@link #forExport} does, and protects the lines that may belong to its
+     * headline. Where the model would drop one, it is marked for review. The topic filter, templates and phrase rules still
+     * apply to it.
+     *
+     * @param page the article, with each such line in an {@code h2} element; its other markup is ignored
+     * @param body the paragraphs of its body, in order
+     * @return a classifier for that article
+     * @throws IllegalArgumentException if a range is out of order, or does not end with the paragraph of its index
+     */
+    public ParagraphClassifier forExportedPage(WebPage page, List<Paragraph> body) {
+        return withExport(new ExportedText(page.article(), body, Subheadings.of(page)));
     }
 
     /**

@@ -97,6 +97,35 @@ class ExportedTextTest {
                 .isThrownBy(() -> KEEPING.forExport(EXPORT, List.of(new Paragraph(0, 0, 0, 5))));
     }
 
+    @Test
+    void onlyARuleDropsASubheading() {
+        WebPage page = pageOfSubheadings();
+        ParagraphClassifier dropping = constant(9);
+        assertThat(ArticleCleaner.of(dropping).clean(EXPORT).text()).isBlank();
+
+        ParagraphClassifier protecting = dropping.forExportedPage(page, RANGES);
+        CleanedArticle result = ArticleCleaner.of(protecting).clean(EXPORT);
+        assertThat(result.verdicts())
+                .map(Verdict::decision)
+                .containsExactly(Decision.DROP, Decision.REVIEW, Decision.REVIEW, Decision.DROP);
+        assertThat(result.verdicts()).isEqualTo(protecting.classify(EXPORT));
+        assertThat(result.segments()).isEqualTo(protecting.classifySegments(EXPORT));
+        assertThat(protecting.explain(EXPORT)).map(Explanation::verdict).isEqualTo(result.verdicts());
+        assertThat(ArticleCleaner.of(protecting).drop("cairo").clean(EXPORT).text())
+                .isEqualTo(SECOND + "\n");
+    }
+
+    private static WebPage pageOfSubheadings() {
+        WebPage.Builder page = new WebPage.Builder();
+        for (Paragraph line : EXPORT.paragraphs()) {
+            page.open("h2", "", true);
+            page.text(line.length());
+            page.endLine(line.end());
+            page.close();
+        }
+        return page.build(EXPORT.id(), EXPORT.text(), PageMetadata.NONE, List.of(), "", "");
+    }
+
     private static ParagraphClassifier constant(float logOdds) {
         Model model = NetworkTest.withoutSafeguards(NetworkTest.constant(logOdds, Output.PROMO, Network.Offsets.NONE));
         return ParagraphClassifier.of(model.keepUnrelated()).anyTopic().forExport(EXPORT, RANGES);

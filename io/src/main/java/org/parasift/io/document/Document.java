@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
@@ -15,6 +16,7 @@ import org.parasift.classify.internal.text.ArticleSite;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.press.ExportedPage;
 import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
 import org.parasift.text.Article;
@@ -46,7 +48,7 @@ public sealed interface Document {
         Article article =
                 whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
         if (!article.paragraphs().isEmpty()) {
-            if (origin.isHtmlExport()) {
+            if (origin.isHtmlExport() && !origin.hasPageOf(article)) {
                 return new Text(id, article, origin.withExportedPage(id, text));
             }
             return new Text(id, article, origin.page().isPresent() ? origin : origin.withPageIn(id, origin.value()));
@@ -179,7 +181,7 @@ public sealed interface Document {
         }
 
         /**
-         * Supplies the record's site, title and markup to a classifier, and the body of an article in a text export.
+         * Supplies the record's site, title and markup to a classifier, and the body and subheadings of an exported article.
          *
          * @param classifier the classifier
          * @return a classifier for this article
@@ -187,6 +189,10 @@ public sealed interface Document {
         public ParagraphClassifier configure(ParagraphClassifier classifier) {
             Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : templateSiteSupplier();
             ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
+            if (origin.isExport() && origin.hasPageOf(article)) {
+                List<Paragraph> body = isFromTextExport() ? exportedLines() : article.paragraphs();
+                return own.forExportedPage(origin.page().orElseThrow(), body);
+            }
             return isFromTextExport()
                     ? own.forExport(article, exportedLines())
                     : origin.markup().map(own::forPage).orElse(own);
@@ -202,8 +208,7 @@ public sealed interface Document {
         /** Such an article still has the database's fields. A caller may have divided it into other paragraphs. */
         private boolean isFromTextExport() {
             return origin.format() == Format.TEXT
-                    && origin.rows().size() == 1
-                    && origin.rows().get(0).header().names().equals(PressArticle.COLUMNS)
+                    && origin.isExport()
                     && article.equals(ParagraphSplitter.split(article.id(), origin.value()));
         }
 
@@ -348,7 +353,8 @@ public sealed interface Document {
      * @param json the record's JSON object, if it is one
      * @param rows the record's table rows, in file order
      * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
-     * @param page the markup and metadata, if the article is the text of a web page or is from an HTML press export
+     * @param page the markup and metadata, if the article is the text of a web page, is from an HTML press export, or
+     *     is from another export and has subheadings
      * @param structure the structure, if the article is the text of HTML that was read for Markdown
      */
     record Origin(
@@ -481,7 +487,18 @@ public sealed interface Document {
          * @return the page, if the article is a web page
          */
         public Optional<WebPage> markup() {
-            return isHtmlExport() ? Optional.empty() : page;
+            return isExport() ? Optional.empty() : page;
+        }
+
+        private boolean isExport() {
+            return isHtmlExport()
+                    || ((format == Format.TEXT || format == Format.DOCX)
+                            && rows.size() == 1
+                            && rows.get(0).header().names().equals(PressArticle.COLUMNS));
+        }
+
+        private boolean hasPageOf(Article article) {
+            return page.isPresent() && page.get().article().equals(article);
         }
 
         /** A web page has no row, but each article of an export has one. */
@@ -490,7 +507,7 @@ public sealed interface Document {
         }
 
         private Origin withExportedPage(String id, String text) {
-            Optional<WebPage> exported = Optional.of(ExportedPage.of(id, text, rows.get(0)));
+            Optional<WebPage> exported = Optional.of(ExportedPage.of(id, text, rows.get(0), Set.of()));
             return new Origin(
                     file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, exported, structure);
         }

@@ -105,6 +105,18 @@ class ExportHeadlineTest {
         assertThat(out("clean", file, "--drop", "talks resume")).startsWith("Truce holds\n\n" + TALKS);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a.txt", "a.rtf"})
+    void aSubheadingGoesOnlyByARuleOrWithItsArticle(String name) throws IOException {
+        String line = "Sign up for our newsletter";
+        Path inBody = export("body/" + name, EXPORT.replace(TALKS, TALKS + "\n\n" + line));
+        assertThat(out("clean", inBody)).doesNotContain(line);
+
+        Path file = export(name, EXPORT.replace("LENGTH:", line + "\n\nLENGTH:"));
+        assertThat(out("clean", file)).startsWith("Talks resume\n\n" + line).containsOnlyOnce(line);
+        assertThat(out("clean", file, "--drop", "newsletter")).doesNotContain(line);
+    }
+
     @Test
     void theIdOfAWholeFileSelectsItsArticles() throws IOException {
         export("in/may/a.DOCX");
@@ -139,9 +151,13 @@ class ExportHeadlineTest {
     }
 
     private Path export(String name) throws IOException {
+        return export(name, EXPORT);
+    }
+
+    private Path export(String name, String text) throws IOException {
         Path file = root.resolve(name);
         Files.createDirectories(file.resolveSibling(""));
-        return Files.writeString(file, name.endsWith(".txt") ? EXPORT : rtf(EXPORT));
+        return Files.writeString(file, name.endsWith(".txt") ? text : rtf(text));
     }
 
     private static String article(String headline, String body, String subject) {

@@ -1,12 +1,25 @@
 package org.parasift.io.internal.press;
 
 import java.util.List;
+import java.util.Set;
 import org.jsoup.nodes.Node;
 import org.parasift.io.internal.markup.HtmlText;
 
-/** The title, source and date of an article, as its header writes them. */
-record Citation(String title, String source, String date) {
+/**
+ * The title, source and date of an article, as its header writes them.
+ *
+ * @param subheadings the lines of the header that go into the text, but may belong to the headline
+ */
+record Citation(String title, String source, String date, Set<String> subheadings) {
     static final Citation NONE = new Citation("", "", "");
+
+    Citation(String title, String source, String date) {
+        this(title, source, date, Set.of());
+    }
+
+    Citation withSubheadings(List<ExportLine> lines) {
+        return new Citation(title, source, date, Set.copyOf(ExportLine.texts(lines)));
+    }
 
     PressArticle withText(String text) {
         return article(text, "");
@@ -24,6 +37,7 @@ record Citation(String title, String source, String date) {
                 ExportLines.oneLine(source),
                 PressDate.iso(written).orElse(written),
                 text,
-                html);
+                html,
+                subheadings);
     }
 }

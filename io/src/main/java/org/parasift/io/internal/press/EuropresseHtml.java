@@ -74,7 +74,8 @@ final class EuropresseHtml {
         if (article.nameIs("td")) {
             removeLicence(article);
         }
-        return citation.withHtml(article.childNodes());
+        return citation.withSubheadings(ExportHtml.lines(article.select("> header")))
+                .withHtml(article.childNodes());
     }
 
     private static void keepOnlyLead(Element header, String title, Elements belowTitle) {

@@ -31,6 +31,11 @@ final class ExportHtml {
         return PADDING.matcher(HIGHLIGHT.matcher(html).replaceAll("")).replaceAll("");
     }
 
+    /** Returns the lines of the text of nodes. */
+    static List<ExportLine> lines(List<? extends Node> nodes) {
+        return nodes.isEmpty() ? List.of() : ExportLine.inText(HtmlText.of(fragment(nodes)));
+    }
+
     /** Returns the prose in markup that is outside the articles. */
     static List<String> proseIn(String html) {
         return ExportLine.texts(CoverPage.proseIn(ExportLine.inText(HtmlText.of(html))));

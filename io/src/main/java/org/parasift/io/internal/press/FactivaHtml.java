@@ -77,9 +77,10 @@ final class FactivaHtml {
                 blocks.subList(header, start).stream().map(Element::text).toList();
         int subheading = ExportLines.find(blocks.subList(0, start), header, block -> !isSubheading(block)) - header;
         String title = title(article) + " " + String.join(" ", lines.subList(0, subheading));
-        Citation citation = FactivaHeader.below(title, lines);
         int count = Math.max(subheading, FactivaHeader.countIndex(lines));
-        List<Node> body = new ArrayList<>(doubtful(blocks.subList(header + subheading, header + count)));
+        List<Element> doubtful = doubtful(blocks.subList(header + subheading, header + count));
+        Citation citation = FactivaHeader.below(title, lines).withSubheadings(ExportHtml.lines(doubtful));
+        List<Node> body = new ArrayList<>(doubtful);
         if (start < blocks.size()) {
             removeClosingFields(blocks);
             body.addAll(article.childNodes().subList(blocks.get(start).siblingIndex(), article.childNodeSize()));

@@ -80,7 +80,8 @@ final class FactivaLayout {
         List<String> texts = ExportLine.texts(lines);
         int source = FactivaHeader.sourceIndex(texts, date);
         boolean hasSource = source < texts.size() && FactivaHeader.isSource(texts.get(source));
-        Citation citation = new Citation(headline.title(), hasSource ? texts.get(source) : "", texts.get(date));
+        Citation citation = new Citation(headline.title(), hasSource ? texts.get(source) : "", texts.get(date))
+                .withSubheadings(headline.doubtful());
 
         int start = headerEnd(lines, date, hasSource ? source + 1 : source);
         List<ExportLine> body = new ArrayList<>(headline.doubtful());

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * Finds the further lines of a headline in a header without labels. Only their wording tells them from a section or an
  * author. A line that reads as a headline joins the title. One that could be either is <em>doubtful</em>, and begins the
- * body, where the model classifies it like any other paragraph. Adjacent two-word names form the title together if the
+ * body as a subheading, which the model may not remove. Adjacent two-word names form the title together if the
  * layout does not show which is the headline.
  */
 final class Headlines {

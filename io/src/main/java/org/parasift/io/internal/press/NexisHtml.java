@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
-import org.parasift.io.internal.markup.HtmlText;
 
 /**
  * Reads Nexis's HTML. An article is a sequence of blocks: a counter, the source, the date, the headline, fields, the
@@ -113,7 +112,19 @@ final class NexisHtml {
             rest.remove(headline - start);
         }
         return new Citation(title.orElse(""), publication.name(), date < start ? dateIn(blocks.get(date)) : "")
+                .withSubheadings(subheadings(headline))
                 .withHtml(body(rest));
+    }
+
+    /** Returns the lines between the headline and the next field of the header. */
+    private List<ExportLine> subheadings(int headline) {
+        int field = ExportLines.find(blocks, headline + 1, this::isField);
+        if (field == blocks.size()
+                || !NexisHeader.FIELD.matcher(lines.get(field)).lookingAt()) {
+            return List.of();
+        }
+        List<ExportLine> between = ExportHtml.lines(blocks.subList(headline + 1, field));
+        return between.size() <= Headlines.MAX_LINES ? between : List.of();
     }
 
     /** The name of the publication, and the index of its block. */
@@ -128,7 +139,7 @@ final class NexisHtml {
         List<ExportLine> masthead = new ArrayList<>();
         List<Source> candidates = new ArrayList<>();
         for (int i = first; i < blocks.size() && masthead.size() < NexisHeader.MAX_LINES; i++) {
-            for (ExportLine line : ExportLine.inText(HtmlText.of(ExportHtml.fragment(List.of(blocks.get(i)))))) {
+            for (ExportLine line : ExportHtml.lines(List.of(blocks.get(i)))) {
                 masthead.add(line);
                 candidates.add(new Source(line.text(), i));
             }

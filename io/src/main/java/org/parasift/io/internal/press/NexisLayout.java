@@ -26,6 +26,7 @@ final class NexisLayout {
 
     private final List<ExportLine> lines;
     private final List<ExportLine> body = new ArrayList<>();
+    private final List<ExportLine> subheadings = new ArrayList<>();
 
     /** Creates a reader of the lines below a counter. */
     private NexisLayout(List<ExportLine> lines) {
@@ -69,7 +70,8 @@ final class NexisLayout {
         boolean hasOwnCounter = counter.matches(ExportMarkers.NEXIS_COUNTER);
         // A collection of letters may have a plain counter and a date too.
         int signs = hasOwnCounter || hasField ? 1 + ArticleParts.count(hasOwnCounter, header.hasDate(), hasField) : 1;
-        return Optional.of(new ArticleParts(header.citation(), body, outside, signs, false));
+        return Optional.of(
+                new ArticleParts(header.citation().withSubheadings(subheadings), body, outside, signs, false));
     }
 
     /** Adds the prose among the fields of the header, and returns the index after the last field. */
@@ -95,6 +97,9 @@ final class NexisLayout {
                 // A subheading, or the rest of a byline.
                 if (belowHeadline || line.afterGap() || isProseUpTo(index, next)) {
                     body.add(line);
+                }
+                if (belowHeadline) {
+                    subheadings.add(line);
                 }
                 index++;
             } else {

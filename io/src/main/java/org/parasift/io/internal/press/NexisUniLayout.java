@@ -81,7 +81,7 @@ final class NexisUniLayout {
             return ArticleParts.unknown(lines);
         }
         return new ArticleParts(
-                header.citation(),
+                header.citation().withSubheadings(header.doubtful()),
                 body,
                 NexisResultList.proseIn(lines.subList(0, header.headline())),
                 markers == 0 || signs == 0 ? signs - 1 : signs + markers,

@@ -41,10 +41,8 @@ final class ProQuestLayout {
         int anchor = ProQuestIndex.anchor(lines);
         String headline = Headlines.join(piece.subList(title, titleEnd));
         List<ExportLine> body = body(lines, label, anchor, headline);
-        List<ExportLine> doubtful =
-                new ArrayList<>(hasTitle ? doubtful(lines, sign - titleEnd, label < lines.size()) : List.of());
-        doubtful.removeAll(body);
-        body.addAll(0, doubtful);
+        List<ExportLine> doubtful = hasTitle ? doubtful(lines, sign - titleEnd, label < lines.size()) : List.of();
+        body.addAll(0, doubtful.stream().filter(line -> !body.contains(line)).toList());
         List<ExportLine> outside = new ArrayList<>(CoverPage.proseIn(piece.subList(0, title)));
         if (anchor < lines.size() && (label < anchor || label == lines.size())) {
             outside.addAll(CoverPage.proseIn(withoutFields(lines.subList(anchor, lines.size()))));
@@ -52,7 +50,8 @@ final class ProQuestLayout {
         outside.addAll(CoverPage.proseIn(piece.subList(end, piece.size())));
 
         boolean hasId = IntStream.range(0, lines.size()).anyMatch(i -> ProQuestSections.isId(lines, i));
-        Citation citation = ProQuestCitation.below(headline, ExportLine.texts(lines));
+        Citation citation =
+                ProQuestCitation.below(headline, ExportLine.texts(lines)).withSubheadings(doubtful);
         int signs = 1
                 + ArticleParts.count(
                         rule >= 0,

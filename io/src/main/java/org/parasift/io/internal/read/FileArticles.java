@@ -169,6 +169,7 @@ final class FileArticles extends DocumentReader {
         if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
         }
+        origin = PageOrigins.withSubheadings(origin, id, article.subheadings());
         String where = InputFiles.shown(name) + ": article " + number;
         // A failed record would lose the headline of an article that has nothing else.
         String text = article.text().isBlank() ? article.title() + "\n" : article.text();
@@ -208,6 +209,9 @@ final class FileArticles extends DocumentReader {
                                         : Charsets.withControls(Charset.forName(encoding)));
                 TableRow row = TableRow.of(columns).withSource(new String(source, StandardCharsets.ISO_8859_1));
                 origin = origin.withRows(List.of(row), List.of());
+            }
+            if (!articles.isEmpty()) {
+                origin = PageOrigins.withSubheadings(origin, id, articles.get(i).subheadings());
             }
             add(id, plain, origin);
             // Only the first piece has a byte order mark.

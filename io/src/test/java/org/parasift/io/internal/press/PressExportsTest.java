@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,7 +184,7 @@ class PressExportsTest {
                 + "Bibliography\nTalks resume. Retrieved from https://example.org/docview/17\n" + RULE
                 + "Contact ProQuest\n";
         assertThat(PressExports.inText(text, warnings::add))
-                .containsExactly(new PressArticle("Talks resume", "", "", text, ""));
+                .containsExactly(new PressArticle("Talks resume", "", "", text, "", Set.of()));
     }
 
     @ParameterizedTest
