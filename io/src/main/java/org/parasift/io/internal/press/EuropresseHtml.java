@@ -14,7 +14,9 @@ final class EuropresseHtml {
     private static final String SOURCE = "DocPublicationName";
     private static final List<String> TITLES = List.of(".titreArticleVisu", ".titreArticle", ".grandTitre");
 
-    private static final String BELOW_TITLE = ".titreArticleVisu ~ p, .titreArticle ~ p, .titreArticle ~ * p";
+    /** The paragraphs in the title's block, such as a kicker, and those below it. */
+    private static final String NEAR_TITLE =
+            ".titreArticle p, .titreArticleVisu ~ p, .titreArticle ~ p, .titreArticle ~ * p";
 
     /** The header's fields, the licence, the list of other editions, and labels such as "Note(s) :". */
     private static final String NOT_BODY =
@@ -68,9 +70,9 @@ final class EuropresseHtml {
                 ISSUE_NUMBER.matcher(source).replaceFirst(""),
                 article.select(".DocHeader").text());
 
-        Elements belowTitle = article.select(BELOW_TITLE);
+        Elements nearTitle = article.select(NEAR_TITLE);
         article.select(NOT_BODY).remove();
-        article.select("> header").forEach(header -> keepOnlyLead(header, title, belowTitle));
+        article.select("> header").forEach(header -> keepOnlyLead(header, title, nearTitle));
         if (article.nameIs("td")) {
             removeLicence(article);
         }
@@ -78,18 +80,18 @@ final class EuropresseHtml {
                 .withHtml(article.childNodes());
     }
 
-    private static void keepOnlyLead(Element header, String title, Elements belowTitle) {
+    private static void keepOnlyLead(Element header, String title, Elements nearTitle) {
         List<Element> lead = header.select("p, .rdp__subtitle").stream()
                 .filter(block -> block.hasClass("rdp__subtitle")
                         || ExportLines.isProse(block.text())
-                        || (mayBeHeadline(block, belowTitle) && !title.contains(block.text())))
+                        || (mayBeHeadline(block, nearTitle) && !title.contains(block.text())))
                 .toList();
         header.empty().appendChildren(lead);
     }
 
-    /** A name above the title is a section. */
-    private static boolean mayBeHeadline(Element block, Elements belowTitle) {
-        return belowTitle.contains(block) ? Headlines.mayBelong(block.text()) : Headlines.isPhrase(block.text());
+    /** A name above the title's block is a section. */
+    private static boolean mayBeHeadline(Element block, Elements nearTitle) {
+        return nearTitle.contains(block) ? Headlines.mayBelong(block.text()) : Headlines.isPhrase(block.text());
     }
 
     /** Removes the last copyright line and the certificate below it, which have no markup of their own in a cell. */

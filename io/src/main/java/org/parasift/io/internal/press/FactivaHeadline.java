@@ -16,9 +16,6 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
     /** The bookmark between the section and the headline, to which the table of contents links. */
     private static final Pattern BOOKMARK = Pattern.compile("toc\\d++");
 
-    /** Without the bookmark, only a single word such as "World" is taken for the section. */
-    private static final Pattern SECTION = Pattern.compile("\\p{Lu}[\\p{L}\\p{M}]*+");
-
     /** Reads the lines above a word count, or above the date if there is no count. */
     static FactivaHeadline above(List<ExportLine> lines, int count) {
         int bookmarked = ExportLines.findLast(lines.subList(0, count), line -> line.hasBookmark(BOOKMARK));
@@ -36,13 +33,12 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
         int known = index(lines, count);
         int start = known < count ? Headlines.start(lines, known, 0) : count;
         int end = Headlines.end(lines, known, count);
-        boolean setOff = isSetOff(lines, end, count);
-        if (!setOff && end == start + 1) {
+        if (!isSetOff(lines, end, count) && end == start + 1) {
             start = Headlines.startOfNames(lines, known, 0);
             end = Headlines.endOfNames(lines, known, count);
         }
         List<ExportLine> doubtful = new ArrayList<>(Headlines.doubtfulAbove(lines, start, 0));
-        if (setOff && !doubtful.isEmpty() && doubtful.get(0).matches(SECTION)) {
+        if (!doubtful.isEmpty() && SectionNames.matches(doubtful.get(0).text())) {
             doubtful.remove(0);
         }
         doubtful.addAll(doubtfulBelow(lines, end, count));
@@ -55,7 +51,10 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
     }
 
     private static List<ExportLine> doubtfulBelow(List<ExportLine> lines, int end, int count) {
-        return isSetOff(lines, end, count) ? List.of() : Headlines.doubtfulBelow(lines.subList(end, count));
+        List<ExportLine> below = lines.subList(end, count);
+        boolean hasByline = below.stream().anyMatch(line -> Headlines.namesAuthor(line.text()));
+        // Without a byline, the lines below Factiva's blank line are the author and a credit.
+        return isSetOff(lines, end, count) && !hasByline ? List.of() : Headlines.doubtfulBelow(below);
     }
 
     /**

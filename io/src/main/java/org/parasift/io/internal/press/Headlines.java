@@ -22,8 +22,14 @@ final class Headlines {
 
     private static final Pattern OPEN_END = Pattern.compile("[;:,–—-]$");
 
+    private static final Pattern FULL_STOP = Pattern.compile("\\P{Lu}[.。]$");
+
     /** A word that no name has, unlike "of", "the" or "van". */
     private static final Pattern COMMON_WORD = Pattern.compile("\\h\\p{Ll}{4}");
+
+    /** The start of "By Land and Sea" or "By Friday, a Truce". A list of authors starts with a full name. */
+    private static final Pattern LIST_OF_WORDS =
+            Pattern.compile("\\p{L}++\\h\\p{L}++(?:[,:]|\\h(?i:and|or|und|et|y|e|en)\\h)");
 
     /** A phrase in a script without capitals, which may have no spaces either. */
     private static final Pattern UNCASED_PHRASE = Pattern.compile("(?:\\p{Lo}[\\p{M}\\p{P}\\h]*+){12}");
@@ -74,8 +80,8 @@ final class Headlines {
             boolean repeated = text.equals(lines.get(title).text());
             boolean endsProse = start > limit + 1 && !line.afterGap() && notes.contains(lines.get(start - 2));
             boolean isNote = (notes.contains(line) || text.endsWith("."))
-                    && (lines.get(start).afterGap() || endsProse);
-            if (setOff || repeated || isEntry(text) || isNote || !mayBelong(text)) {
+                    && (endsProse || (lines.get(start).afterGap() && readsAsNote(text)));
+            if (setOff || repeated || isEntry(text) || isNote || ExportLines.isNotice(text)) {
                 break;
             }
             start--;
@@ -83,9 +89,12 @@ final class Headlines {
         return lines.subList(start, title);
     }
 
-    /** Returns the doubtful ones of the lines between a title and the next part of its header. A byline ends them. */
+    /** Returns the doubtful ones of the lines between a title and the next part of its header. The last byline ends them. */
     static List<ExportLine> doubtfulBelow(List<ExportLine> lines) {
-        return lines.stream().takeWhile(line -> mayBelong(line.text())).toList();
+        int byline = ExportLines.findLast(lines, line -> namesAuthor(line.text()));
+        return lines.subList(0, byline < 0 ? lines.size() : byline).stream()
+                .takeWhile(line -> !ExportLines.isNotice(line.text()))
+                .toList();
     }
 
     /** Returns whether a line may be part of a headline, as "By Friday, envoys leave" may but "By Ann Writer" may not. */
@@ -95,8 +104,10 @@ final class Headlines {
 
     /** Returns whether a line is certainly a byline. */
     static boolean namesAuthor(String line) {
+        boolean hasOnlyNames = !COMMON_WORD.matcher(line).find()
+                && !LIST_OF_WORDS.matcher(line).lookingAt();
         return BYLINE.matcher(line).lookingAt()
-                && (CREDIT.matcher(line).find() || !COMMON_WORD.matcher(line).find());
+                && (hasOnlyNames || CREDIT.matcher(line).find());
     }
 
     static String join(List<ExportLine> lines) {
@@ -159,6 +170,11 @@ final class Headlines {
     /** Returns whether a line above a headline is a note, or an entry of a cover page or a table of contents. */
     private static boolean isCover(ExportLine line) {
         return line.text().endsWith(".") || isEntry(line.text());
+    }
+
+    /** Returns whether a sentence is unlike the headlines "Who will pay?" and "Talks resume in the U.S.". */
+    private static boolean readsAsNote(String line) {
+        return ExportLines.isLongProse(line) || FULL_STOP.matcher(line).find();
     }
 
     private static boolean isEntry(String line) {

@@ -19,6 +19,10 @@ final class NexisLayout {
     private static final Pattern INDEX_FIELD = labels("URL|SUBJECT|PERSON|COMPANY|ORGANIZATION|INDUSTRY|GEOGRAPHIC"
             + "|COUNTRY|STATE|CITY|TICKER|TYPE|DOCUMENT-TYPE|CORRECTION-DATE|GRAPHIC|GRAFIK|GRAPHIQUE|UPDATE");
 
+    /** The other fields that may follow the headline. Any further label there, such as "SYRIA:", starts a subheading. */
+    private static final Pattern RARE_FIELD =
+            labels("SOURCE|NAME|EDITION|COLUMN|QUELLE|RUBRIEK|SEZIONE|AUTORE|LUNGHEZZA");
+
     private static final Pattern BYLINE = labels("BYLINE|AUTOR|AUTEUR");
     private static final Pattern ANY_FIELD = labels("\\p{Lu}[\\p{Lu}-]{1,30}");
 
@@ -111,8 +115,11 @@ final class NexisLayout {
 
     /** A line directly below the headline may be a subheading such as "SYRIA: envoys hope for a truce". */
     private boolean isUnknownField(int index, boolean belowHeadline) {
-        boolean isSubheading = belowHeadline && Headlines.isPhrase(ExportLines.value(text(index)));
-        return lines.get(index).startsWith(ANY_FIELD) && !isSubheading && !isProseUpTo(index, fieldEnd(index));
+        ExportLine line = lines.get(index);
+        boolean hasKnownLabel =
+                line.startsWith(RARE_FIELD) || line.startsWith(INDEX_FIELD) || line.startsWith(CLOSING_FIELD);
+        boolean isSubheading = belowHeadline && (!hasKnownLabel || Headlines.isPhrase(ExportLines.value(line.text())));
+        return line.startsWith(ANY_FIELD) && !isSubheading && !isProseUpTo(index, fieldEnd(index));
     }
 
     private boolean isProseUpTo(int from, int to) {

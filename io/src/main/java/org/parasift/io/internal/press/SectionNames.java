@@ -1,0 +1,27 @@
+package org.parasift.io.internal.press;
+
+import java.util.regex.Pattern;
+
+/** Recognizes the usual sections of newspapers. Any other name above a headline, such as "Ukraine", may be a part of it. */
+final class SectionNames {
+    private static final Pattern WORD = Pattern.compile("(?iu)"
+            // English
+            + "world|international|foreign|national|nation|home|local|metro|metropolitan|news|politics|business|economy"
+            + "|finance|financial|markets|money|companies|opinion|comment|commentary|editorials?|letters|features?"
+            + "|sports?|arts|culture|books|science|technology|health|travel|obituaries|magazine|desk|section|sect\\w"
+            // German and Dutch
+            + "|politik|ausland|inland|wirtschaft|finanzen|meinung|feuilleton|kultur|panorama|nachrichten"
+            + "|buitenland|binnenland|nieuws|opinie"
+            // French, Spanish, Portuguese and Italian
+            + "|monde|politique|[eé]conomie|société|actualités?|idées|mundo|internacional|nacional|pol[ií]tica"
+            + "|econom[ií]a|opinión|cultura|deportes|mondo|esteri|cronaca");
+
+    private static final Pattern SEPARATOR = Pattern.compile("[\\h;:,/&|-]++");
+
+    private SectionNames() {}
+
+    /** Returns whether a line has only such words, as "World News" and "Foreign Desk; SECTA" do. */
+    static boolean matches(String line) {
+        return SEPARATOR.splitAsStream(line).allMatch(WORD.asMatchPredicate());
+    }
+}
