@@ -109,10 +109,19 @@ final class ExportedText {
         List<Reason> reasons = List.of(new Reason("bias", 1, 0), new Reason("export:field", 1, CERTAIN));
         Kind<Explanation> kind = new Kind<>(
                 Explanation::verdict,
-                (old, moved) -> new Explanation(moved, old.label(), old.output(), old.score(), old.reasons()),
+                ExportedText::withVerdict,
                 field -> new Explanation(field, field.label(), 0, CERTAIN, reasons),
                 explanation -> false);
         return merge(ofBody, model, divided, kind);
+    }
+
+    /** Only a subheading gets another decision. A reason that adds nothing to the score records that. */
+    private static Explanation withVerdict(Explanation old, Verdict verdict) {
+        List<Reason> reasons = new ArrayList<>(old.reasons());
+        if (verdict.decision() != old.verdict().decision()) {
+            reasons.add(new Reason("export:subheading", 1, 0));
+        }
+        return new Explanation(verdict, old.label(), old.output(), old.score(), reasons);
     }
 
     /** Returns the article's predictions, whose indices still refer to the analysis of the body. */

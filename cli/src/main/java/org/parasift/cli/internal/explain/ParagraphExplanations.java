@@ -96,7 +96,9 @@ public final class ParagraphExplanations {
             if (why.verdict().basis() == Basis.TEMPLATE) {
                 text.append(describe(cleaned.template(index).orElseThrow()));
             } else {
-                String reason = reasons.get(why.verdict().paragraph());
+                String reason = isKeptAsSubheading(why)
+                        ? "kept because it may belong to the headline"
+                        : reasons.get(why.verdict().paragraph());
                 text.append(reason == null ? "" : "reason: " + reason + "\n");
                 explain(text, classifier.model(), why, around.apply(index));
             }
@@ -107,6 +109,10 @@ public final class ParagraphExplanations {
             }
         }
         return text.toString();
+    }
+
+    private static boolean isKeptAsSubheading(Explanation why) {
+        return why.reasons().stream().anyMatch(reason -> reason.feature().equals("export:subheading"));
     }
 
     /** The features of a linear model or of trees are the reason themselves. */

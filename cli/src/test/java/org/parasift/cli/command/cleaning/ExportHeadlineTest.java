@@ -115,6 +115,7 @@ class ExportHeadlineTest {
         Path file = export(name, EXPORT.replace("LENGTH:", line + "\n\nLENGTH:"));
         assertThat(out("clean", file)).startsWith("Talks resume\n\n" + line).containsOnlyOnce(line);
         assertThat(out("clean", file, "--drop", "newsletter")).doesNotContain(line);
+        assertThat(out("explain", file)).contains("reason: kept because it may belong to the headline");
     }
 
     @Test

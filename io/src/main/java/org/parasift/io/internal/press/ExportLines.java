@@ -54,7 +54,12 @@ final class ExportLines {
 
     /** Returns whether a line is a legal notice, unlike "Copyright talks collapsed in 2009". */
     static boolean isNotice(String line) {
-        return NOTICE.matcher(line).find() || (isCopyright(line) && lowerCaseWords(line) < 2);
+        return isCertainNotice(line) || (isCopyright(line) && lowerCaseWords(line) < 2);
+    }
+
+    /** Returns whether a line is a copyright notice, and cannot be a headline such as "Copyright Row Splits EU". */
+    static boolean isCertainNotice(String line) {
+        return NOTICE.matcher(line).find();
     }
 
     /** Returns whether a line ends as a sentence does, unlike a date or a list of subjects. */

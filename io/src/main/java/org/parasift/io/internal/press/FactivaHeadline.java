@@ -16,6 +16,8 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
     /** The bookmark between the section and the headline, to which the table of contents links. */
     private static final Pattern BOOKMARK = Pattern.compile("toc\\d++");
 
+    private static final Pattern NOT_IN_NAME = Pattern.compile("[\\d:?!]");
+
     /** Reads the lines above a word count, or above the date if there is no count. */
     static FactivaHeadline above(List<ExportLine> lines, int count) {
         int bookmarked = ExportLines.findLast(lines.subList(0, count), line -> line.hasBookmark(BOOKMARK));
@@ -52,9 +54,19 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
 
     private static List<ExportLine> doubtfulBelow(List<ExportLine> lines, int end, int count) {
         List<ExportLine> below = lines.subList(end, count);
-        boolean hasByline = below.stream().anyMatch(line -> Headlines.namesAuthor(line.text()));
-        // Without a byline, the lines below Factiva's blank line are the author and a credit.
-        return isSetOff(lines, end, count) && !hasByline ? List.of() : Headlines.doubtfulBelow(below);
+        int byline = ExportLines.findLast(below, line -> Bylines.isLikely(line.text()));
+        if (byline >= 0) {
+            return Headlines.doubtfulBelow(below.subList(0, byline));
+        }
+        // The names below Factiva's blank line are the author and a credit.
+        boolean setOff = isSetOff(lines, end, count);
+        return Headlines.doubtfulBelow(below).stream()
+                .filter(line -> !setOff || cannotBeAuthor(line.text()))
+                .toList();
+    }
+
+    private static boolean cannotBeAuthor(String line) {
+        return NOT_IN_NAME.matcher(line).find() && !Bylines.mayBe(line);
     }
 
     /**
@@ -64,7 +76,7 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
     static int index(List<ExportLine> lines, int count) {
         if (FactivaHeader.isCompact(lines, count + 1)) {
             for (int i = count; i > 0 && i >= count - 2; i--) {
-                boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(Headlines.BYLINE);
+                boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(Bylines.START);
                 if (lines.get(i).afterGap() && onlyByline && isHeadline(lines.get(i - 1))) {
                     return i - 1;
                 }
@@ -77,20 +89,28 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
                 break;
             }
             if (isHeadline(line)
-                    && !line.startsWith(Headlines.BYLINE)
+                    && !line.startsWith(Bylines.START)
                     && (longest == count
                             || line.text().length() >= lines.get(longest).text().length())) {
                 longest = i;
             }
         }
-        return longest;
+        return longest < count ? longest : resemblingByline(lines, count);
+    }
+
+    /** Returns the index of a headline such as "By Land and Sea", or else {@code count}. */
+    private static int resemblingByline(List<ExportLine> lines, int count) {
+        return ExportLines.find(
+                lines.subList(0, count),
+                Math.max(0, count - MAX_LINES_ABOVE_COUNT),
+                line -> line.startsWith(Bylines.START) && !Bylines.isLikely(line.text()));
     }
 
     /** Returns the index of a byline between a headline and a credit such as "Special to The Courier", or else {@code count}. */
     private static int bylineAboveCredit(List<ExportLine> lines, int count) {
         int byline = count - 2;
         boolean found = byline > 0
-                && Headlines.namesAuthor(lines.get(byline).text())
+                && Bylines.hasForm(lines.get(byline).text())
                 && !lines.get(byline + 1).afterGap()
                 && !ExportLines.isProse(lines.get(byline - 1).text());
         return found ? byline : count;

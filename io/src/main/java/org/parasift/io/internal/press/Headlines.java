@@ -13,23 +13,12 @@ import java.util.regex.Pattern;
 final class Headlines {
     static final int MAX_LINES = 5;
 
-    static final Pattern BYLINE = Pattern.compile("(?iu:By|Von|Par|Por|Di|Door)\\h\\p{Lu}");
-
-    /** A byline in other words, such as "From our correspondent" or "A. Writer, Political Editor". */
-    private static final Pattern CREDIT = Pattern.compile("(?iu)\\b(?:reported|reporting|written|edited|compiled) by\\b"
-            + "|\\b(?:[ck]orrespond[ae]nt(?:s|e|in)?|reporters?|editor|writers?)(?:$|,| (?:in|at|of|à) )"
-            + "|envoyée?s? spécia|propos recueillis|\\w@\\w|://");
-
     private static final Pattern OPEN_END = Pattern.compile("[;:,–—-]$");
 
+    /** A headline such as "3. Weltkrieg droht", which resembles an item of a list. */
+    private static final Pattern ORDINAL = Pattern.compile("\\d++\\. [^\\t.]++");
+
     private static final Pattern FULL_STOP = Pattern.compile("\\P{Lu}[.。]$");
-
-    /** A word that no name has, unlike "of", "the" or "van". */
-    private static final Pattern COMMON_WORD = Pattern.compile("\\h\\p{Ll}{4}");
-
-    /** The start of "By Land and Sea" or "By Friday, a Truce". A list of authors starts with a full name. */
-    private static final Pattern LIST_OF_WORDS =
-            Pattern.compile("\\p{L}++\\h\\p{L}++(?:[,:]|\\h(?i:and|or|und|et|y|e|en)\\h)");
 
     /** A phrase in a script without capitals, which may have no spaces either. */
     private static final Pattern UNCASED_PHRASE = Pattern.compile("(?:\\p{Lo}[\\p{M}\\p{P}\\h]*+){12}");
@@ -67,21 +56,24 @@ final class Headlines {
     }
 
     /**
-     * Returns the doubtful lines directly above a title. A blank line sets off a cover page, unless that is one line. A
-     * single sentence with no blank line below it may be a note or a headline, such as "Talks resume in the U.S.".
+     * Returns the doubtful lines directly above a title. A blank line sets off a cover page, unless that is one or two
+     * separate lines. A single sentence may be a note or a headline, such as "Talks resume in the U.S.".
      */
     static List<ExportLine> doubtfulAbove(List<ExportLine> lines, int title, int limit) {
         List<ExportLine> notes = CoverPage.proseIn(lines.subList(limit, title));
+        boolean hasCover = title > 2 || (title == 2 && !lines.get(1).afterGap());
         int start = title;
         while (start > Math.max(limit, title - MAX_LINES + 1)) {
             ExportLine line = lines.get(start - 1);
             String text = line.text();
-            boolean setOff = lines.get(start).afterGap() && (title > 1 || ExportLines.isCounter(text));
+            boolean setOff = lines.get(start).afterGap() && (hasCover || ExportLines.isCounter(text));
+            boolean opensHeadline = start == 1 && !lines.get(start).afterGap() && line.matches(ORDINAL);
+            boolean isListed = isEntry(text) && !opensHeadline;
             boolean repeated = text.equals(lines.get(title).text());
             boolean endsProse = start > limit + 1 && !line.afterGap() && notes.contains(lines.get(start - 2));
             boolean isNote = (notes.contains(line) || text.endsWith("."))
                     && (endsProse || (lines.get(start).afterGap() && readsAsNote(text)));
-            if (setOff || repeated || isEntry(text) || isNote || ExportLines.isNotice(text)) {
+            if (setOff || repeated || isListed || isNote || !mayBelong(text)) {
                 break;
             }
             start--;
@@ -89,25 +81,14 @@ final class Headlines {
         return lines.subList(start, title);
     }
 
-    /** Returns the doubtful ones of the lines between a title and the next part of its header. The last byline ends them. */
+    /** Returns the doubtful ones of the lines between a title and the next part of its header. */
     static List<ExportLine> doubtfulBelow(List<ExportLine> lines) {
-        int byline = ExportLines.findLast(lines, line -> namesAuthor(line.text()));
-        return lines.subList(0, byline < 0 ? lines.size() : byline).stream()
-                .takeWhile(line -> !ExportLines.isNotice(line.text()))
-                .toList();
+        return lines.stream().filter(line -> mayBelong(line.text())).toList();
     }
 
     /** Returns whether a line may be part of a headline, as "By Friday, envoys leave" may but "By Ann Writer" may not. */
     static boolean mayBelong(String line) {
-        return !namesAuthor(line) && !ExportLines.isNotice(line);
-    }
-
-    /** Returns whether a line is certainly a byline. */
-    static boolean namesAuthor(String line) {
-        boolean hasOnlyNames = !COMMON_WORD.matcher(line).find()
-                && !LIST_OF_WORDS.matcher(line).lookingAt();
-        return BYLINE.matcher(line).lookingAt()
-                && (hasOnlyNames || CREDIT.matcher(line).find());
+        return !Bylines.isCertain(line) && !ExportLines.isCertainNotice(line);
     }
 
     static String join(List<ExportLine> lines) {
@@ -116,10 +97,10 @@ final class Headlines {
 
     /** Returns whether a line reads as a headline, and not as names such as "Heard on the Street". */
     static boolean isPhrase(String line) {
-        if (isByline(line) || ExportLines.isNotice(line)) {
+        if (Bylines.mayBe(line) || ExportLines.isNotice(line)) {
             return false;
         }
-        return (words(line) >= MIN_WORDS && COMMON_WORD.matcher(line).find())
+        return (words(line) >= MIN_WORDS && Bylines.hasCommonWord(line))
                 || NAME_SEPARATOR.splitAsStream(line).anyMatch(name -> words(name) >= MIN_CAPITALIZED_WORDS)
                 || UNCASED_PHRASE.matcher(line).find();
     }
@@ -153,7 +134,7 @@ final class Headlines {
 
     /** Returns whether a line has the form of "Ann Writer" or "Ann Writer and Ben Author". */
     private static boolean isName(ExportLine line) {
-        return !isByline(line.text())
+        return !Bylines.mayBe(line.text())
                 && NAME_SEPARATOR.splitAsStream(line.text()).map(String::strip).allMatch(NAME.asMatchPredicate());
     }
 
@@ -187,17 +168,13 @@ final class Headlines {
     }
 
     private static boolean follows(ExportLine above, ExportLine line) {
-        return isPhrase(line.text()) || (isBroken(above, line) && !isByline(line.text()));
+        return isPhrase(line.text()) || (isBroken(above, line) && !Bylines.mayBe(line.text()));
     }
 
     private static boolean isBroken(ExportLine above, ExportLine line) {
         return line.formatting().continued()
                 || isOpen(above.text())
                 || (!line.afterGap() && Character.isLowerCase(line.text().charAt(0)));
-    }
-
-    private static boolean isByline(String line) {
-        return BYLINE.matcher(line).lookingAt() || CREDIT.matcher(line).find();
     }
 
     private static long words(String text) {

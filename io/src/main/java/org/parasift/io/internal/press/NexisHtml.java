@@ -124,7 +124,12 @@ final class NexisHtml {
             return List.of();
         }
         List<ExportLine> between = ExportHtml.lines(blocks.subList(headline + 1, field));
-        return between.size() <= Headlines.MAX_LINES ? between : List.of();
+        if (between.size() > Headlines.MAX_LINES) {
+            return List.of();
+        }
+        return Headlines.doubtfulBelow(between).stream()
+                .filter(line -> !line.startsWith(NexisLayout.RARE_FIELD))
+                .toList();
     }
 
     /** The name of the publication, and the index of its block. */

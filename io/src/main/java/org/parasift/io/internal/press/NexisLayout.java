@@ -20,8 +20,8 @@ final class NexisLayout {
             + "|COUNTRY|STATE|CITY|TICKER|TYPE|DOCUMENT-TYPE|CORRECTION-DATE|GRAPHIC|GRAFIK|GRAPHIQUE|UPDATE");
 
     /** The other fields that may follow the headline. Any further label there, such as "SYRIA:", starts a subheading. */
-    private static final Pattern RARE_FIELD =
-            labels("SOURCE|NAME|EDITION|COLUMN|QUELLE|RUBRIEK|SEZIONE|AUTORE|LUNGHEZZA");
+    static final Pattern RARE_FIELD =
+            labels("SOURCE|NAME|EDITION|AUTHOR|DISTRIBUTION|TYPE|URL|SEITE|QUELLE|RUBRIEK|SEZIONE|AUTORE|LUNGHEZZA");
 
     private static final Pattern BYLINE = labels("BYLINE|AUTOR|AUTEUR");
     private static final Pattern ANY_FIELD = labels("\\p{Lu}[\\p{Lu}-]{1,30}");
@@ -102,7 +102,7 @@ final class NexisLayout {
                 if (belowHeadline || line.afterGap() || isProseUpTo(index, next)) {
                     body.add(line);
                 }
-                if (belowHeadline) {
+                if (belowHeadline && Headlines.mayBelong(line.text())) {
                     subheadings.add(line);
                 }
                 index++;
@@ -116,9 +116,8 @@ final class NexisLayout {
     /** A line directly below the headline may be a subheading such as "SYRIA: envoys hope for a truce". */
     private boolean isUnknownField(int index, boolean belowHeadline) {
         ExportLine line = lines.get(index);
-        boolean hasKnownLabel =
-                line.startsWith(RARE_FIELD) || line.startsWith(INDEX_FIELD) || line.startsWith(CLOSING_FIELD);
-        boolean isSubheading = belowHeadline && (!hasKnownLabel || Headlines.isPhrase(ExportLines.value(line.text())));
+        boolean isSubheading =
+                belowHeadline && (!line.startsWith(RARE_FIELD) || Headlines.isPhrase(ExportLines.value(line.text())));
         return line.startsWith(ANY_FIELD) && !isSubheading && !isProseUpTo(index, fieldEnd(index));
     }
 

@@ -27,6 +27,10 @@ class HeadlineLossTest {
             "Talks resume in the U.S.",
             "Army frees two reporters",
             "12 killed",
+            "By The Numbers",
+            "Copyright Row Splits EU",
+            "UPDATE: Toll Rises",
+            "Foreign Money",
             "停火");
 
     private static final String FACTIVA =
