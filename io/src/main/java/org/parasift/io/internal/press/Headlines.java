@@ -15,10 +15,10 @@ final class Headlines {
 
     private static final Pattern OPEN_END = Pattern.compile("[;:,–—-]$");
 
-    /** A headline such as "3. Weltkrieg droht", which resembles an item of a list. */
-    private static final Pattern ORDINAL = Pattern.compile("\\d++\\. [^\\t.]++");
+    /** An entry with a bullet or a page number. Any other item may be a headline, such as "3. Weltkrieg droht". */
+    private static final Pattern CONTENTS_ENTRY = Pattern.compile("•.*|.*\\d");
 
-    private static final Pattern FULL_STOP = Pattern.compile("\\P{Lu}[.。]$");
+    private static final Pattern FULL_STOP = Pattern.compile("\\P{Lu}\\.$");
 
     /** A phrase in a script without capitals, which may have no spaces either. */
     private static final Pattern UNCASED_PHRASE = Pattern.compile("(?:\\p{Lo}[\\p{M}\\p{P}\\h]*+){12}");
@@ -29,6 +29,8 @@ final class Headlines {
 
     private static final int MIN_WORDS = 3;
     private static final int MIN_CAPITALIZED_WORDS = 5;
+    private static final int MIN_WORDS_OF_NOTE = 8;
+    private static final int MAX_LINES_WITHOUT_COVER = 2;
 
     private Headlines() {}
 
@@ -61,13 +63,14 @@ final class Headlines {
      */
     static List<ExportLine> doubtfulAbove(List<ExportLine> lines, int title, int limit) {
         List<ExportLine> notes = CoverPage.proseIn(lines.subList(limit, title));
-        boolean hasCover = title > 2 || (title == 2 && !lines.get(1).afterGap());
+        boolean hasCover =
+                title > MAX_LINES_WITHOUT_COVER || (title > 1 && !lines.get(1).afterGap());
         int start = title;
         while (start > Math.max(limit, title - MAX_LINES + 1)) {
             ExportLine line = lines.get(start - 1);
             String text = line.text();
             boolean setOff = lines.get(start).afterGap() && (hasCover || ExportLines.isCounter(text));
-            boolean opensHeadline = start == 1 && !lines.get(start).afterGap() && line.matches(ORDINAL);
+            boolean opensHeadline = start <= MAX_LINES_WITHOUT_COVER && !line.matches(CONTENTS_ENTRY);
             boolean isListed = isEntry(text) && !opensHeadline;
             boolean repeated = text.equals(lines.get(title).text());
             boolean endsProse = start > limit + 1 && !line.afterGap() && notes.contains(lines.get(start - 2));
@@ -153,9 +156,9 @@ final class Headlines {
         return line.text().endsWith(".") || isEntry(line.text());
     }
 
-    /** Returns whether a sentence is unlike the headlines "Who will pay?" and "Talks resume in the U.S.". */
+    /** Returns whether a sentence is unlike the headlines "The war is over." and "Talks resume in the U.S.". */
     private static boolean readsAsNote(String line) {
-        return ExportLines.isLongProse(line) || FULL_STOP.matcher(line).find();
+        return ExportLines.isLongProse(line) || (FULL_STOP.matcher(line).find() && words(line) >= MIN_WORDS_OF_NOTE);
     }
 
     private static boolean isEntry(String line) {

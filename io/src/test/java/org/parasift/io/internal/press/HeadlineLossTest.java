@@ -27,6 +27,8 @@ class HeadlineLossTest {
             "Talks resume in the U.S.",
             "Army frees two reporters",
             "12 killed",
+            "3. Weltkrieg droht",
+            "The war is over.",
             "By The Numbers",
             "Copyright Row Splits EU",
             "UPDATE: Toll Rises",
