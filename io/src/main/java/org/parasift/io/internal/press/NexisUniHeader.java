@@ -92,7 +92,7 @@ record NexisUniHeader(
                 lines.get(source).text(),
                 date < 0 ? "" : withoutAddress(lines.get(date)));
         List<ExportLine> doubtful = new ArrayList<>(Headlines.doubtfulAbove(lines, headline, top));
-        if (headlineEnd < collection) {
+        if (!isMarked && headlineEnd < collection) {
             doubtful.addAll(Headlines.doubtfulBelow(lines.subList(headlineEnd, collection)));
         }
         List<ExportLine> header = lines.subList(headline, lines.size());
