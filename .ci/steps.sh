@@ -4,6 +4,11 @@
 work=$(mktemp -d)
 trap clean_up EXIT
 
+# The time limit of each step, in seconds.
+step_limit=3600
+time_limit=$PWD/src/test/sh/time-limit.sh
+trap 'exit 124' ALRM
+
 # Maven is faster with large pages, which Linux may provide only on request. Options from the environment may select ZGC,
 # which warns about them.
 if [ -z "${MAVEN_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}" ] &&
@@ -19,13 +24,17 @@ clean_up() {
     rm -rf "$work"
 }
 
-# Runs the named steps in order, and prints the time of each.
+# Runs the named steps in order, and prints the time of each. A step that exceeds its time limit fails.
 run_steps() {
-    local step start
+    local step start timer shell
+    shell=$(exec sh -c 'echo $PPID') # unlike $$, also right in the background; macOS's bash has no BASHPID
     for step; do
         echo "== $step"
         start=$SECONDS
+        sh "$time_limit" "step $step" "$step_limit" "$shell" &
+        timer=$!
         "step_$step"
+        { kill -KILL "$timer" && wait "$timer"; } 2>/dev/null || true
         echo "== $step took $((SECONDS - start)) s"
     done
 }

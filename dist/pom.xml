@@ -112,7 +112,8 @@
                 <configuration>
                   <skip>${skipTests}</skip>
                   <target>
-                    <exec executable="sh" osfamily="unix" failonerror="true" timeout="${test.timeout}000">
+                    <exec executable="sh" osfamily="unix" failonerror="true">
+                      <env key="TEST_TIMEOUT" value="${test.timeout}"/>
                       <arg value="${project.basedir}/src/test/unpacked.sh"/>
                       <arg value="${project.build.directory}/parasift-${project.version}"/>
                     </exec>

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Tests an unpacked archive: from another folder, through a link, with spaces in its path, in a locale without UTF-8, and in a
-# read-only folder. The argument is the archive's path without .tar.gz.
+# read-only folder. The argument is the archive's path without .tar.gz, and TEST_TIMEOUT is the time limit in seconds.
 set -eu
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS # Java would echo them on standard error
 # root may write anywhere, unless it gives that right up.
@@ -11,6 +11,8 @@ fi
 name=${1##*/}
 room=$(mktemp -d)
 trap 'chmod -R u+w "$room"; rm -rf "$room" || :' EXIT
+trap 'exit 124' ALRM
+sh "$(dirname "$0")/../../../src/test/sh/time-limit.sh" unpacked.sh "${TEST_TIMEOUT:-1800}" $$ &
 
 fail() {
     echo "unpacked.sh: $1" >&2
