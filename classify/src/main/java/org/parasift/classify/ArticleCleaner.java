@@ -41,7 +41,7 @@ public final class ArticleCleaner {
     private final double keepAtLeast;
     private final boolean wholeLines;
 
-    /** Tests whether an article with a given title is exempt from the topic filter. */
+    /** Tests whether an article with a given title and fields is exempt from the topic filter. */
     private final BiPredicate<Article, String> exempt;
 
     private ArticleCleaner(
@@ -78,7 +78,7 @@ public final class ArticleCleaner {
                 Objects.requireNonNull(classifier, "classifier"),
                 PhraseRules.NONE,
                 0,
-                (article, title) -> false,
+                (article, header) -> false,
                 false);
     }
 
@@ -101,7 +101,8 @@ public final class ArticleCleaner {
      */
     public CleanedArticle clean(Article article) {
         Article body = classifier.body(article);
-        boolean rescued = exempt.test(article, classifier.settings().title());
+        String fields = classifier.exportedHeader(article).fields();
+        boolean rescued = exempt.test(article, classifier.settings().title() + "\n" + fields);
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
         ArticleAnalysis analysis = own.analyze(body, wholeLines);
         List<String> dropLabels =
@@ -111,7 +112,7 @@ public final class ArticleCleaner {
                 .map(text -> new FieldRules(text, rules, dropLabels)
                         .applyTo(text.predictions(ofBody, own.model(), !wholeLines)))
                 .orElse(ofBody);
-        return new CleanedArticle(article, own, analysis, predictions, keepAtLeast, rescued);
+        return new CleanedArticle(article, own, analysis, predictions, rules, keepAtLeast, rescued);
     }
 
     /**
@@ -182,8 +183,9 @@ public final class ArticleCleaner {
     }
 
     /**
-     * Exempts articles from the topic filter if their text or {@linkplain #withTitle(String) title} contains one of the
-     * phrases. Their boilerplate is still removed. Phrases match as in {@link #keep}.
+     * Exempts articles from the topic filter if their text, {@linkplain #withTitle(String) title} or {@linkplain
+     * ParagraphClassifier#forExportedPage exported fields} contain one of the phrases. Their boilerplate is still removed.
+     * Phrases match as in {@link #keep}.
      *
      * @param phrases the phrases to add
      * @return a cleaner with the additional exemptions
@@ -192,7 +194,7 @@ public final class ArticleCleaner {
     public ArticleCleaner keepArticlesWith(String... phrases) {
         PhraseRules wanted = new PhraseRules(List.of(phrases), List.of());
         return exempting(
-                (article, title) -> wanted.matches(ParagraphSplitter.split("", title)) || wanted.matches(article));
+                (article, header) -> wanted.matches(ParagraphSplitter.split("", header)) || wanted.matches(article));
     }
 
     /**
@@ -202,7 +204,7 @@ public final class ArticleCleaner {
      * @return a cleaner with the additional exemptions
      */
     public ArticleCleaner keepArticlesIf(Predicate<Article> condition) {
-        return exempting((article, title) -> condition.test(article));
+        return exempting((article, header) -> condition.test(article));
     }
 
     private ArticleCleaner exempting(BiPredicate<Article, String> more) {

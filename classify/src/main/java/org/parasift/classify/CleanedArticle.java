@@ -31,6 +31,7 @@ public final class CleanedArticle {
 
     private final ArticleAnalysis analysis;
     private final Predictions predictions;
+    private final PhraseRules rules;
     private final List<List<Entry>> segmentsByParagraph;
     private final List<Verdict> verdicts;
     private final List<Verdict> segments;
@@ -49,6 +50,7 @@ public final class CleanedArticle {
             ParagraphClassifier classifier,
             ArticleAnalysis analysis,
             Predictions predictions,
+            PhraseRules rules,
             double keepAtLeast,
             boolean rescued) {
         this.rescued = rescued;
@@ -56,6 +58,7 @@ public final class CleanedArticle {
         this.classifier = classifier;
         this.analysis = analysis;
         this.predictions = predictions;
+        this.rules = rules;
         this.segmentsByParagraph = predictions.segmentsByParagraph();
         this.verdicts = predictions.paragraphs().stream().map(Entry::verdict).toList();
         this.segments = predictions.segments().stream().map(Entry::verdict).toList();
@@ -190,6 +193,16 @@ public final class CleanedArticle {
         return isDroppedAsOffTopic()
                 && classifier.model().judgesSubject()
                 && !classifier.settings().anyTopic();
+    }
+
+    /**
+     * Returns what remains of the title of an {@linkplain ParagraphClassifier#forExportedPage exported article}. Phrase
+     * rules apply to each line of its headline. A line without a phrase stays, unless the topic filter removed the article.
+     *
+     * @return the remaining lines joined into one, or empty if the classifier was not given a headline
+     */
+    public Optional<String> exportedTitle() {
+        return classifier.exportedHeader(original).titleAfter(rules, !isDroppedByTopicFilter());
     }
 
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */

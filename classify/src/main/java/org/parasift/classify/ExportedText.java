@@ -26,13 +26,15 @@ final class ExportedText {
     private final List<Paragraph> ranges;
     private final Article body;
     private final Subheadings subheadings;
+    private final ExportedHeader header;
 
     /** The index in the body of each line of the article, or -1 for a field. */
     private final int[] bodyLines;
 
     /** Creates a text whose body has the given ranges; see {@link ParagraphClassifier#forExport}. */
-    ExportedText(Article whole, List<Paragraph> ranges, Subheadings subheadings) {
+    ExportedText(Article whole, List<Paragraph> ranges, Subheadings subheadings, ExportedHeader header) {
         this.subheadings = subheadings;
+        this.header = header;
         this.whole = whole;
         this.ranges = List.copyOf(ranges);
         this.bodyLines = new int[whole.paragraphs().size()];
@@ -85,6 +87,10 @@ final class ExportedText {
 
     Article body() {
         return body;
+    }
+
+    ExportedHeader header() {
+        return header;
     }
 
     /** Returns the index in the body of a line that is not a field. */

@@ -206,7 +206,7 @@ public final class ParagraphClassifier {
      * @throws IllegalArgumentException if a range is out of order, or does not end with the paragraph of its index
      */
     public ParagraphClassifier forExport(Article article, List<Paragraph> body) {
-        return withExport(new ExportedText(article, body, Subheadings.NONE));
+        return withExport(new ExportedText(article, body, Subheadings.NONE, ExportedHeader.NONE));
     }
 
     /**
@@ -214,13 +214,15 @@ public final class ParagraphClassifier {
      * headline. Where the model would drop one, it is marked for review. The topic filter, templates and phrase rules still
      * apply to it.
      *
-     * @param page the article, with each such line in an {@code h2} element; its other markup is ignored
+     * @param page the article, with each such line in an {@code h2} element. Its titles are the lines of the headline, for
+     *     {@link CleanedArticle#exportedTitle}. Its description has the fields that the text lacks, for {@link
+     *     ArticleCleaner#keepArticlesWith}. Its other markup is ignored.
      * @param body the paragraphs of its body, in order
      * @return a classifier for that article
      * @throws IllegalArgumentException if a range is out of order, or does not end with the paragraph of its index
      */
     public ParagraphClassifier forExportedPage(WebPage page, List<Paragraph> body) {
-        return withExport(new ExportedText(page.article(), body, Subheadings.of(page)));
+        return withExport(new ExportedText(page.article(), body, Subheadings.of(page), ExportedHeader.of(page)));
     }
 
     /**
@@ -314,6 +316,10 @@ public final class ParagraphClassifier {
     /** Returns the body and fields of an article, if it is the configured export. */
     Optional<ExportedText> export(Article article) {
         return export != null && export.appliesTo(article, model) ? Optional.of(export) : Optional.empty();
+    }
+
+    ExportedHeader exportedHeader(Article article) {
+        return export(article).map(ExportedText::header).orElse(ExportedHeader.NONE);
     }
 
     /** Returns the part of an article that the model reads. */

@@ -17,6 +17,7 @@ import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.press.ExportedPage;
+import org.parasift.io.internal.press.OmittedLines;
 import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
 import org.parasift.text.Article;
@@ -353,8 +354,8 @@ public sealed interface Document {
      * @param json the record's JSON object, if it is one
      * @param rows the record's table rows, in file order
      * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
-     * @param page the markup and metadata, if the article is the text of a web page, is from an HTML press export, or
-     *     is from another export and has subheadings
+     * @param page the markup and metadata, if the article is the text of a web page, is from an HTML, Word or RTF
+     *     press export, or is from a text export and has subheadings
      * @param structure the structure, if the article is the text of HTML that was read for Markdown
      */
     record Origin(
@@ -507,7 +508,8 @@ public sealed interface Document {
         }
 
         private Origin withExportedPage(String id, String text) {
-            Optional<WebPage> exported = Optional.of(ExportedPage.of(id, text, rows.get(0), Set.of()));
+            Optional<WebPage> exported =
+                    Optional.of(ExportedPage.of(id, text, rows.get(0), Set.of(), OmittedLines.NONE));
             return new Origin(
                     file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, exported, structure);
         }

@@ -92,15 +92,45 @@ class ExportHeadlineTest {
         assertThat(out("clean", file, "--drop", "talks resume")).startsWith(TALKS);
         assertThat(out("clean", file, "--drop", "body")).doesNotContain(TALKS);
         assertThat(out("clean", file, "--drop", "body", "--keep", "envoys")).contains(TALKS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.txt", "a.rtf", "a.html"})
+    void aPhraseInAFieldKeepsOnlyItsOwnArticle(String name) throws IOException {
+        Path file = export(name);
         assertThat(out("clean", file, "--keep-articles-with", "soccer"))
-                .contains("striker")
+                .contains("Rovers win", "striker")
                 .doesNotContain("SOCCER");
+        assertThat(out("clean", file, "--keep-articles-with", "the courier")).contains("striker");
+        assertThat(out("clean", file, "--keep-articles-with", "diplomacy")).doesNotContain("striker");
     }
 
     @Test
-    void aPhraseDropsOnlyItsOwnLineOfAHeadline() throws IOException {
-        Path file =
-                Files.writeString(root.resolve("a.txt"), EXPORT.replace("Talks resume", "Talks resume\nTruce holds"));
+    void aPhraseOnTheCoverPageKeepsNoArticle() throws IOException {
+        String articles = article("Rovers win", MATCH, "SOCCER") + article("Talks resume", TALKS, "DIPLOMACY");
+        Path file = export("a.rtf", "Terms: Geneva\n\n" + articles);
+        assertThat(out("clean", file, "--keep-articles-with", "geneva")).doesNotContain("striker");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.txt", "a.rtf", "a.html"})
+    void aPhraseKeepsTheHeadlineOfADroppedArticle(String name) throws IOException {
+        assertThat(out("clean", export(name), "--keep", "rovers win", "--drop", "rovers"))
+                .containsOnlyOnce("Rovers win")
+                .doesNotContain("striker");
+    }
+
+    @Test
+    void aPhraseDropsTheHeadlineOfAnHtmlExportButNotItsTitleField() {
+        assertThat(out("clean", FACTIVA, "--drop", "border talks resume")).doesNotContain("Border talks resume");
+        assertThat(out("clean", FACTIVA, "--drop", "border talks resume", "--to", "csv"))
+                .contains("Border talks resume");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.txt", "a.rtf", "a.html"})
+    void aPhraseDropsOnlyItsOwnLineOfAHeadline(String name) throws IOException {
+        Path file = export(name, EXPORT.replace("Talks resume", "Talks resume\nTruce holds"));
         assertThat(out("clean", file, "--drop", "truce holds")).startsWith("Talks resume\n\n" + TALKS);
         assertThat(out("clean", file, "--drop", "talks resume")).startsWith("Truce holds\n\n" + TALKS);
     }
@@ -158,6 +188,10 @@ class ExportHeadlineTest {
     private Path export(String name, String text) throws IOException {
         Path file = root.resolve(name);
         Files.createDirectories(file.resolveSibling(""));
+        if (name.endsWith(".html")) {
+            return Files.writeString(
+                    file, "<html><p>" + text.replace("\n\n", "<p>").replace("\n", "<br>") + "</html>");
+        }
         return Files.writeString(file, name.endsWith(".txt") ? text : rtf(text));
     }
 

@@ -38,6 +38,7 @@ record Citation(String title, String source, String date, Set<String> subheading
                 PressDate.iso(written).orElse(written),
                 text,
                 html,
-                subheadings);
+                subheadings,
+                OmittedLines.NONE);
     }
 }

@@ -8,12 +8,12 @@ import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.TableRow;
 
-/** Builds the page of an exported article. Every article from an HTML file has one, and so does any with subheadings. */
+/** Builds the page of an exported article. One from a text file has a page only if it has subheadings. */
 public final class ExportedPage {
     private ExportedPage() {}
 
-    /** Returns a page with the title and date of the row. Each subheading is an {@code h2}, and any other line a {@code p}. */
-    public static WebPage of(String id, String text, TableRow row, Set<String> subheadings) {
+    /** Returns a page with the title and date of the row, in the form that {@code forExportedPage} of a classifier reads. */
+    public static WebPage of(String id, String text, TableRow row, Set<String> subheadings, OmittedLines omitted) {
         WebPage.Builder page = new WebPage.Builder();
         for (Paragraph paragraph : ParagraphSplitter.split(id, text).paragraphs()) {
             String line = text.substring(paragraph.start(), paragraph.end());
@@ -24,7 +24,9 @@ public final class ExportedPage {
         }
         String title = cell(row, "title");
         PageMetadata metadata = new PageMetadata(title, "", cell(row, "date"), "", "");
-        return page.build(id, text, metadata, title.isEmpty() ? List.of() : List.of(title), "", "");
+        boolean onlyTitleIsKnown = omitted.headline().isEmpty() && !title.isEmpty();
+        List<String> headline = onlyTitleIsKnown ? List.of(title) : omitted.headline();
+        return page.build(id, text, metadata, headline, omitted.fields(), "");
     }
 
     private static String cell(TableRow row, String column) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the lines of a text export from which an article's title was read. */
+/** Finds the lines of an export from which an article's title was read. */
 final class HeadlineLines {
     /** A field code or label before the headline, such as {@code HD} or {@code HEADLINE:}. */
     private static final Pattern LABEL = Pattern.compile("\\p{Lu}{2,10}+[:\\h|]++");
@@ -19,19 +19,28 @@ final class HeadlineLines {
 
     /** Returns the first lines that spell a title, without their label. The result is empty if there are none. */
     static List<ExportLine> find(String title, List<ExportLine> lines) {
+        int start = start(title, lines);
+        return start < 0 ? List.of() : spelling(letters(title), lines, start);
+    }
+
+    /** Returns the index of the first line that {@link #find} returns, or -1. */
+    static int start(String title, List<ExportLine> lines) {
         String letters = letters(title);
         for (int first = 0; first < lines.size() && !letters.isEmpty(); first++) {
-            List<ExportLine> run = new ArrayList<>(lines.subList(first, Math.min(lines.size(), first + MAX_LINES)));
-            Matcher label = LABEL.matcher(run.get(0).text());
-            if (!letters.startsWith(letters(run.get(0).text())) && label.lookingAt()) {
-                run.set(0, run.get(0).from(label.end()));
-            }
-            int count = linesThatSpell(letters, run);
-            if (count > 0) {
-                return run.subList(0, count);
+            if (!spelling(letters, lines, first).isEmpty()) {
+                return first;
             }
         }
-        return List.of();
+        return -1;
+    }
+
+    private static List<ExportLine> spelling(String letters, List<ExportLine> lines, int first) {
+        List<ExportLine> run = new ArrayList<>(lines.subList(first, Math.min(lines.size(), first + MAX_LINES)));
+        Matcher label = LABEL.matcher(run.get(0).text());
+        if (!letters.startsWith(letters(run.get(0).text())) && label.lookingAt()) {
+            run.set(0, run.get(0).from(label.end()));
+        }
+        return run.subList(0, linesThatSpell(letters, run));
     }
 
     private static int linesThatSpell(String letters, List<ExportLine> run) {

@@ -169,10 +169,10 @@ final class FileArticles extends DocumentReader {
         if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
         }
-        origin = PageOrigins.withSubheadings(origin, id, article.subheadings());
         String where = InputFiles.shown(name) + ": article " + number;
         // A failed record would lose the headline of an article that has nothing else.
         String text = article.text().isBlank() ? article.title() + "\n" : article.text();
+        origin = PageOrigins.withExported(origin, id, text, article);
         documents.add(
                 options.emptyRows() && article.text().isBlank()
                         ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)
@@ -211,7 +211,7 @@ final class FileArticles extends DocumentReader {
                 origin = origin.withRows(List.of(row), List.of());
             }
             if (!articles.isEmpty()) {
-                origin = PageOrigins.withSubheadings(origin, id, articles.get(i).subheadings());
+                origin = PageOrigins.withExported(origin, id, plain, articles.get(i));
             }
             add(id, plain, origin);
             // Only the first piece has a byte order mark.

@@ -1,12 +1,13 @@
 package org.parasift.io.internal.read;
 
 import java.util.Optional;
-import java.util.Set;
 import org.parasift.classify.WebPage;
 import org.parasift.io.document.Document.Origin;
 import org.parasift.io.document.PageStructure;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.press.ExportedPage;
+import org.parasift.io.internal.press.OmittedLines;
+import org.parasift.io.internal.press.PressArticle;
 
 /** Attaches a page that a reader has already parsed to its record. The public methods of {@link Origin} would parse it again. */
 public final class PageOrigins {
@@ -17,12 +18,12 @@ public final class PageOrigins {
         return with(origin, parsed.page(), parsed.outline().map(outline -> new PageStructure(outline::toMarkdown)));
     }
 
-    /** Returns the origin of an exported article with a page that marks its subheadings, if it has any. */
-    static Origin withSubheadings(Origin origin, String id, Set<String> subheadings) {
-        if (subheadings.isEmpty()) {
+    /** Returns the origin of an exported article with a page that has its subheadings and omitted lines, if it has any. */
+    static Origin withExported(Origin origin, String id, String text, PressArticle article) {
+        if (article.subheadings().isEmpty() && article.omitted().equals(OmittedLines.NONE)) {
             return origin;
         }
-        WebPage page = ExportedPage.of(id, origin.value(), origin.rows().get(0), subheadings);
+        WebPage page = ExportedPage.of(id, text, origin.rows().get(0), article.subheadings(), article.omitted());
         return with(origin, page, origin.structure());
     }
 

@@ -33,14 +33,14 @@ public final class ExportHeadings {
 
     /** Returns what precedes a cleaned text. It is empty if the text has its headline, or the user has excluded it. */
     static String aboveCleaned(Document.Text text, CleanedArticle result) {
-        if (!isExported(text) || result.isDroppedByTopicFilter()) {
+        if (!isExported(text)) {
             return "";
         }
-        return heading(
-                text,
-                titleWithoutDroppedLines(text, result),
-                result.text(),
-                text.origin().structure().isPresent());
+        // A text export has the lines of its headline, so their predictions show which rules apply.
+        String title = result.exportedTitle()
+                .filter(own -> text.origin().format() != Format.TEXT)
+                .orElseGet(() -> result.isDroppedByTopicFilter() ? "" : titleWithoutDroppedLines(text, result));
+        return heading(text, title, result.text(), text.origin().structure().isPresent());
     }
 
     /** Returns what precedes a text that is written without cleaning. A text export still has its header. */

@@ -184,7 +184,7 @@ class PressExportsTest {
                 + "Bibliography\nTalks resume. Retrieved from https://example.org/docview/17\n" + RULE
                 + "Contact ProQuest\n";
         assertThat(PressExports.inText(text, warnings::add))
-                .containsExactly(new PressArticle("Talks resume", "", "", text, "", Set.of()));
+                .containsExactly(new PressArticle("Talks resume", "", "", text, "", Set.of(), OmittedLines.NONE));
     }
 
     @ParameterizedTest
