@@ -4,8 +4,8 @@
 work=$(mktemp -d)
 trap clean_up EXIT
 
-# The time limit of each step, in seconds.
-step_limit=3600
+# The time limit of each step, in seconds. It is below the GitHub workflow's, which would not name the step.
+step_limit=2700
 time_limit=$PWD/src/test/sh/time-limit.sh
 trap 'exit 124' ALRM
 
@@ -33,8 +33,9 @@ run_steps() {
         start=$SECONDS
         sh "$time_limit" "step $step" "$step_limit" "$shell" &
         timer=$!
+        disown "$timer" # or a step's `wait` would wait for it
         "step_$step"
-        { kill -KILL "$timer" && wait "$timer"; } 2>/dev/null || true
+        kill -KILL "$timer" 2>/dev/null || true
         echo "== $step took $((SECONDS - start)) s"
     done
 }

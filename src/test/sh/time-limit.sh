@@ -6,6 +6,7 @@
 #   sh time-limit.sh NAME SECONDS $$ &
 set -u
 name=$1 limit=$2 shell=$3
+command -v ps >/dev/null || { echo "$name has no time limit, because ps is not installed" >&2; exit 1; }
 
 children() {
     ps -A -o pid= -o ppid= | awk -v parent="$1" -v self=$$ '$2 == parent && $1 != self { print $1 }'

@@ -50,7 +50,7 @@ class ScriptTimeLimitTest {
     @Test
     void stepsWithinTheLimitShareVariablesAndKeepTheirExitCode() throws Exception {
         Run run = steps("""
-                step_first() { code=3; }
+                step_first() { true & wait; code=3; }
                 step_second() { return "$code"; }
                 run_steps first second
                 """);
