@@ -199,7 +199,7 @@ public final class CleanedArticle {
      * Returns what remains of the title of an {@linkplain ParagraphClassifier#forExportedPage exported article}. Phrase
      * rules apply to each line of its headline. A line without a phrase stays, unless the topic filter removed the article.
      *
-     * @return the remaining lines joined into one, or empty if the classifier was not given a headline
+     * @return the remaining lines joined into one string, which is empty if none remains; absent if the headline is unknown
      */
     public Optional<String> exportedTitle() {
         return classifier.exportedHeader(original).titleAfter(rules, !isDroppedByTopicFilter());

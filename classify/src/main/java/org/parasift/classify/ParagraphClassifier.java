@@ -318,8 +318,9 @@ public final class ParagraphClassifier {
         return export != null && export.appliesTo(article, model) ? Optional.of(export) : Optional.empty();
     }
 
+    /** Returns the header of an exported article, however its text is divided into paragraphs. */
     ExportedHeader exportedHeader(Article article) {
-        return export(article).map(ExportedText::header).orElse(ExportedHeader.NONE);
+        return export != null && export.body().id().equals(article.id()) ? export.header() : ExportedHeader.NONE;
     }
 
     /** Returns the part of an article that the model reads. */

@@ -49,7 +49,7 @@ public sealed interface Document {
         Article article =
                 whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
         if (!article.paragraphs().isEmpty()) {
-            if (origin.isHtmlExport() && !origin.hasPageOf(article)) {
+            if (origin.isHtmlExport() && !origin.hasPageOf(whole ? ParagraphSplitter.split(id, text) : article)) {
                 return new Text(id, article, origin.withExportedPage(id, text));
             }
             return new Text(id, article, origin.page().isPresent() ? origin : origin.withPageIn(id, origin.value()));
@@ -193,6 +193,13 @@ public sealed interface Document {
             if (origin.isExport() && origin.hasPageOf(article)) {
                 List<Paragraph> body = isFromTextExport() ? exportedLines() : article.paragraphs();
                 return own.forExportedPage(origin.page().orElseThrow(), body);
+            }
+            if (origin.isExport()
+                    && origin.format() != Format.TEXT
+                    && origin.page().isPresent()) {
+                // The article is divided in another way, so the page supplies only the header for phrase rules.
+                WebPage page = origin.page().get();
+                return own.forExportedPage(page, page.article().paragraphs());
             }
             return isFromTextExport()
                     ? own.forExport(article, exportedLines())

@@ -37,7 +37,7 @@ public final class RescueOptions {
             paramLabel = "PHRASE",
             converter = Phrase.class,
             description =
-                    "Exempt the articles whose text or title contains this phrase, as --keep-ids does. Can be repeated.")
+                    "Exempt the articles whose text, title or exported fields contain this phrase, as --keep-ids does. Can be repeated.")
     private List<String> phrases = new ArrayList<>();
 
     /** Accepts a phrase that contains a word. */

@@ -105,6 +105,37 @@ class ExportHeadlineTest {
         assertThat(out("clean", file, "--keep-articles-with", "diplomacy")).doesNotContain("striker");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a.rtf", "a.html"})
+    void phrasesSeeTheHeaderOfAnArticleThatIsOneParagraph(String name) throws IOException {
+        Path file = export(name);
+        assertThat(out("clean", file, "--whole")).contains("Talks resume").doesNotContain("striker");
+        assertThat(out("clean", file, "--whole", "--keep-articles-with", "soccer", "--drop", "talks resume"))
+                .contains("striker")
+                .doesNotContain("Talks resume");
+    }
+
+    @Test
+    void phrasesDoNotRepeatTheHeadlineOfAnArticleWithoutABody() throws IOException {
+        Path file = export("a.rtf", EXPORT.replace(TALKS, "").replace("Talks resume", "Talks resume\nTruce holds"));
+        assertThat(out("clean", file, "--any-topic", "--keep", "talks resume", "--drop", "truce holds"))
+                .containsOnlyOnce("Talks resume");
+    }
+
+    @Test
+    void aPhraseInTheSearchSummaryKeepsNoArticle() throws IOException {
+        String factiva =
+                "%s\n\n9 words\n4 March 2031\nThe Courier\nCopyright 2031\n\n%s\n\nDocument COURIE0020310304er3400001\n\n";
+        Path file = export(
+                "a.rtf",
+                factiva.formatted("Talks resume", TALKS)
+                        + factiva.formatted("Rovers win", MATCH)
+                        + "Search Summary\n\nText\tUkraine\nResults Found\t2\n");
+        assertThat(out("clean", file, "--keep-articles-with", "ukraine"))
+                .contains(TALKS)
+                .doesNotContain("striker");
+    }
+
     @Test
     void aPhraseOnTheCoverPageKeepsNoArticle() throws IOException {
         String articles = article("Rovers win", MATCH, "SOCCER") + article("Talks resume", TALKS, "DIPLOMACY");

@@ -8,7 +8,7 @@ import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.TableRow;
 
-/** Builds the page of an exported article. One from a text file has a page only if it has subheadings. */
+/** Builds the page of an exported article. An article of a text export has one only if it has subheadings. */
 public final class ExportedPage {
     private ExportedPage() {}
 
@@ -24,8 +24,9 @@ public final class ExportedPage {
         }
         String title = cell(row, "title");
         PageMetadata metadata = new PageMetadata(title, "", cell(row, "date"), "", "");
-        boolean onlyTitleIsKnown = omitted.headline().isEmpty() && !title.isEmpty();
-        List<String> headline = onlyTitleIsKnown ? List.of(title) : omitted.headline();
+        // The text of an article without a body is its title in one line, and phrase rules must agree on both.
+        boolean isOneLine = omitted.headline().isEmpty() || text.strip().equals(title);
+        List<String> headline = isOneLine && !title.isEmpty() ? List.of(title) : omitted.headline();
         return page.build(id, text, metadata, headline, omitted.fields(), "");
     }
 

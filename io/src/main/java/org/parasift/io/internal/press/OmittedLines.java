@@ -17,11 +17,12 @@ public record OmittedLines(List<String> headline, String fields) {
         headline = List.copyOf(headline);
     }
 
-    /** Collects them from the headline on. The cover page above it lists the search terms and other articles. */
+    /** Collects them from the headline to the end marker. A cover page or a search summary is about the whole file. */
     static OmittedLines of(List<ExportLine> piece, ArticleParts parts) {
         String title = parts.citation().title();
-        int start = HeadlineLines.start(title, piece);
-        List<ExportLine> lines = start < 0 ? piece : piece.subList(start, piece.size());
+        int start = Math.max(0, HeadlineLines.start(title, piece));
+        int end = ExportLines.find(piece, start, ExportMarkers::endsArticle);
+        List<ExportLine> lines = piece.subList(start, Math.min(end + 1, piece.size()));
         Set<String> body = Set.copyOf(ExportLine.texts(parts.body()));
         String fields = ExportLine.texts(lines).stream()
                 .filter(line -> !body.contains(line))
