@@ -60,6 +60,31 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
                 outside(), known().stream().map(ArticleParts::text).toList());
     }
 
+    /** Returns each article with only its body as its text. */
+    List<PressArticle> bodies() {
+        List<PressArticle> bodies = new ArrayList<>();
+        for (int i = 0; i < pieces.size(); i++) {
+            ArticleParts parts = articles.get(i);
+            bodies.add(parts.citation().withText(parts.text()).with(omitted(pieces.get(i), parts)));
+        }
+        return bodies;
+    }
+
+    /** Collects lines from the headline to the end marker. A cover page or a search summary is about the whole file. */
+    private static OmittedLines omitted(List<ExportLine> piece, ArticleParts parts) {
+        String title = parts.citation().title();
+        int start = Math.max(0, HeadlineLines.start(title, piece));
+        int end = ExportLines.find(piece, start, ExportMarkers::endsArticle);
+        List<ExportLine> lines = piece.subList(start, Math.min(end + 1, piece.size()));
+        Set<String> body = Set.copyOf(ExportLine.texts(parts.body()));
+        String fields = ExportLine.texts(lines).stream()
+                .filter(line -> !body.contains(line))
+                .collect(Collectors.joining("\n"));
+        return new OmittedLines(
+                ExportLine.texts(HeadlineLines.find(title, lines)),
+                parts.citation().source() + "\n" + fields);
+    }
+
     /** Returns the articles that a layout has read. */
     List<ArticleParts> known() {
         return articles.stream().filter(article -> article.signs() > 0).toList();

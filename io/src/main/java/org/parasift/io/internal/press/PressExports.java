@@ -173,13 +173,7 @@ public final class PressExports {
             return notSplit(lines, warnings);
         }
         reportOutside(export.get().outside(), warnings);
-        List<PressArticle> articles = new ArrayList<>();
-        for (int i = 0; i < export.get().pieces().size(); i++) {
-            ArticleParts parts = export.get().articles().get(i);
-            OmittedLines omitted = OmittedLines.of(export.get().pieces().get(i), parts);
-            articles.add(parts.citation().withText(parts.text()).with(omitted));
-        }
-        return articles;
+        return export.get().bodies();
     }
 
     private static List<PressArticle> notSplit(List<ExportLine> lines, Consumer<String> warnings) {
