@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ExportedHeader.KeptLines;
 import org.parasift.classify.ParagraphClassifier.Dropped;
 import org.parasift.classify.Predictions.Entry;
 import org.parasift.classify.internal.text.ParagraphCuts;
@@ -35,6 +36,7 @@ public final class CleanedArticle {
     private final List<List<Entry>> segmentsByParagraph;
     private final List<Verdict> verdicts;
     private final List<Verdict> segments;
+    private final KeptLines keptFields;
     private final Outcome outcome;
     private final boolean rescued;
     private final List<Cut> cuts = new ArrayList<>();
@@ -62,7 +64,9 @@ public final class CleanedArticle {
         this.segmentsByParagraph = predictions.segmentsByParagraph();
         this.verdicts = predictions.paragraphs().stream().map(Entry::verdict).toList();
         this.segments = predictions.segments().stream().map(Entry::verdict).toList();
-        this.outcome = predictions.outcome(keepAtLeast);
+        this.keptFields = classifier.exportedHeader(original).keptBy(rules);
+        Outcome ofText = predictions.outcome(keepAtLeast);
+        this.outcome = ofText == Outcome.EMPTIED && !keptFields.isEmpty() ? Outcome.MOSTLY_DROPPED : ofText;
         for (ParagraphCuts.Span span : ParagraphCuts.spans(original, this::isRemoved)) {
             cuts.add(new Cut(span, predictions.paragraphs().get(span.paragraph().index())));
         }
@@ -105,6 +109,16 @@ public final class CleanedArticle {
     /** {@return the original text without the removed spans} */
     public String text() {
         return ParagraphCuts.without(original, cuts.stream().map(Cut::span).toList());
+    }
+
+    /**
+     * Returns the cleaned text of an {@linkplain ParagraphClassifier#forExportedPage exported article}, with the lines that
+     * its reader left out and a {@linkplain ArticleCleaner#keep keep phrase} matches, such as the headline or an index field.
+     *
+     * @return {@link #text()} between these lines; for any other article, just that text
+     */
+    public String textWithKeptFields() {
+        return keptFields.around(text());
     }
 
     /**
@@ -176,12 +190,12 @@ public final class CleanedArticle {
         return rescued;
     }
 
-    /** {@return whether the article is off-topic and all its paragraphs are removed} */
+    /** {@return whether the article is off-topic, all its paragraphs are removed, and no phrase keeps a field} */
     public boolean isDroppedAsOffTopic() {
         // Older models score the topic without a topic model.
         boolean offTopic = topic().map(topic -> topic.status() == Topic.Status.OFF_TOPIC)
                 .orElseGet(() -> verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT));
-        return offTopic && removedParagraphs == verdicts.size();
+        return offTopic && removedParagraphs == verdicts.size() && keptFields.isEmpty();
     }
 
     /**

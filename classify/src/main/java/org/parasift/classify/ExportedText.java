@@ -102,7 +102,10 @@ final class ExportedText {
     List<String> fieldAndBody(Paragraph line) {
         int index = bodyLine(line.index());
         int start = index < 0 ? line.end() : ranges.get(index).start();
-        return List.of(whole.text().substring(line.start(), start), whole.text().substring(start, line.end()));
+        String field = start > line.start()
+                ? whole.text().substring(line.start(), start)
+                : header.ruled().label(index);
+        return List.of(field, whole.text().substring(start, line.end()));
     }
 
     /** Returns the article's predictions. Only if they are {@code divided} is a label such as "Full text:" a segment. */

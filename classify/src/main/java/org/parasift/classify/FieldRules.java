@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.parasift.classify.PhraseRules.Phrase;
 import org.parasift.classify.Predictions.Entry;
 
-/** Applies phrase rules to the parts of a text export that the model does not read: its fields and their labels. */
+/** Applies phrase rules to the parts of an export that the model does not read: its fields and their labels. */
 record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabels) {
     /** Overrides the predictions for the whole article. A phrase in a label decides its whole line. */
     Predictions applyTo(Predictions predictions) {

@@ -216,7 +216,8 @@ public final class ParagraphClassifier {
      *
      * @param page the article, with each such line in an {@code h2} element. Its titles are the lines of the headline, for
      *     {@link CleanedArticle#exportedTitle}. Its description has the fields that the text lacks, for {@link
-     *     ArticleCleaner#keepArticlesWith}. Its other markup is ignored.
+     *     ArticleCleaner#keepArticlesWith}. A page from {@code parasift-io} may also have lines for {@link
+     *     CleanedArticle#textWithKeptFields}. Its other markup is ignored.
      * @param body the paragraphs of its body, in order
      * @return a classifier for that article
      * @throws IllegalArgumentException if a range is out of order, or does not end with the paragraph of its index

@@ -235,12 +235,12 @@ public sealed interface Document {
          *
          * @param result the result of {@link #clean}
          * @return Markdown if the record is HTML that was read {@linkplain ReadOptions#withMarkdown for it}, and otherwise
-         *     {@link CleanedArticle#text()}
+         *     {@link CleanedArticle#textWithKeptFields()}
          */
         public String cleanedText(CleanedArticle result) {
             return origin.structure()
                     .map(structure -> structure.toMarkdown(result, address()))
-                    .orElseGet(result::text);
+                    .orElseGet(result::textWithKeptFields);
         }
 
         /** The field {@code site} may hold a URL too, which is better than none. */

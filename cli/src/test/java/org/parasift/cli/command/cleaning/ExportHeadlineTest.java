@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +153,83 @@ class ExportHeadlineTest {
                 .doesNotContain("striker");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a.txt", "a.rtf", "a.html"})
+    void aKeptHeadlineOrFieldSavesItsArticleFromBeingSkipped(String name) throws IOException {
+        Path file = export(name);
+        assertThat(out("clean", file, "--skip-off-topic", "--to", "jsonl")).hasLineCount(1);
+        for (String phrase : List.of("Rovers win", "SUBJECT: SOCCER")) {
+            assertThat(out("clean", file, "--skip-off-topic", "--to", "jsonl", "--keep", phrase))
+                    .hasLineCount(2)
+                    .containsPattern("\"text\": \"(\\\\n)*" + phrase)
+                    .contains("\"outcome\": \"mostly-dropped\"")
+                    .doesNotContain("striker");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.rtf", "a.html"})
+    void keptFieldsSurroundTheTextInTheirOrder(String name) throws IOException {
+        Path file = export(name, article("Talks resume", TALKS, "DIPLOMACY"));
+        String expected = "The Courier\n\nTalks resume\n\n" + TALKS + "\n\nLOAD-DATE: March 9, 2031\n";
+        assertThat(out("clean", file, "--keep", "load date", "--keep", "talks resume", "--keep", "courier"))
+                .isEqualTo(expected);
+        assertThat(out("clean", file, "--keep", "load date", "--keep", "courier", "--keep", "envoys", "--to", "csv"))
+                .contains("\"" + expected.replace("Talks resume\n\n", "") + "\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"txt", "jsonl", "csv"})
+    void restoringTakesTheKeptFieldsOutAgain(String suffix) throws IOException {
+        Path file = export("a.rtf", EXPORT.replace(TALKS, TALKS + "\n\nSign up for our newsletter"));
+        assertThat(restored(file, "kept." + suffix, "--keep", "courier", "--keep", "load date"))
+                .contains("Sign up", "striker")
+                .isEqualTo(restored(file, "plain." + suffix));
+        assertThat(root.resolve("kept." + suffix)).content().contains("LOAD-DATE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.rtf", "a.html"})
+    void aPhraseInALabelDecidesItsParagraph(String name) throws IOException {
+        String second = "The foreign minister said that the army would withdraw from the disputed province.";
+        Path file = export(name, EXPORT.replace(TALKS, TALKS + "\n\n" + second));
+        assertThat(out("clean", file, "--drop", "body")).contains(second).doesNotContain(TALKS);
+        assertThat(out("clean", file, "--keep", "body")).contains("striker").doesNotContain("coach");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void onlyTheNewerLayoutOfNexisUniGetsKeptFields(int count) throws IOException {
+        String bookmark = "{\\*\\bkmkstart Bookmark_1}";
+        String article = String.join(
+                "\n\n",
+                "%sTalks resume",
+                "The Courier",
+                "March 4, 2031",
+                "%sLength: 9 words",
+                "Body",
+                TALKS,
+                "Load-Date: March 9, 2031",
+                "End of Document\n\n");
+        Path newer = export("newer.rtf", article.formatted("", bookmark).repeat(count));
+        assertThat(out("clean", newer, "--keep", "load date")).endsWith(TALKS + "\n\nLoad-Date: March 9, 2031\n");
+        Path older = export("older.rtf", article.formatted(bookmark, "").repeat(count));
+        assertThat(out("clean", older, "--keep", "load date")).contains(TALKS).doesNotContain("Load-Date");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"talks resume", "truce holds"})
+    void aKeptLineOfAHeadlineIsNotRepeated(String phrase) throws IOException {
+        Path file = export("a.rtf", EXPORT.replace("Talks resume", "Talks resume\nTruce holds"));
+        assertThat(out("clean", file, "--keep", phrase)).startsWith("Talks resume\n\nTruce holds\n\n" + TALKS);
+    }
+
+    @Test
+    void aTableOfContentsIsNoPartOfTheFirstArticle() throws IOException {
+        Path file = export("a.rtf", "Talks resume\n\nRovers win\n\n" + EXPORT);
+        assertThat(out("clean", file, "--keep", "rovers win")).containsOnlyOnce("Rovers win");
+    }
+
     @Test
     void aPhraseDropsTheHeadlineOfAnHtmlExportButNotItsTitleField() {
         assertThat(out("clean", FACTIVA, "--drop", "border talks resume")).doesNotContain("Border talks resume");
@@ -241,6 +320,14 @@ class ExportHeadlineTest {
 
     private static String rtf(String text) {
         return "{\\rtf1 " + text.replace("\n", "\\par ") + "}";
+    }
+
+    private String restored(Path file, String output, String... options) {
+        Path cleaned = root.resolve(output);
+        Path log = root.resolve(output + ".log");
+        out(Stream.concat(Stream.of("clean", file, "-o", cleaned, "--removed", log), Stream.of(options))
+                .toArray());
+        return out("restore", cleaned, "--removed", log);
     }
 
     private String out(Object... arguments) {

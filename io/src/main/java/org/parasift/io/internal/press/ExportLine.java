@@ -11,11 +11,12 @@ import org.parasift.text.ParagraphSplitter;
  * A line of an export that is not blank, whatever the format of its file.
  *
  * @param text the line without the whitespace around it
+ * @param label what {@link #from} has cut off before the text
  * @param range its place in a text file, or in its paragraph of a Word file
  * @param space the whitespace before it
  * @param afterGap whether a blank line or an empty paragraph precedes it
  */
-record ExportLine(String text, Paragraph range, String space, boolean afterGap, Formatting formatting) {
+record ExportLine(String text, String label, Paragraph range, String space, boolean afterGap, Formatting formatting) {
     /** Nexis wraps its text at about 80 columns, so only a line of this length goes on in the next one. */
     private static final int MIN_WRAPPED_LENGTH = 55;
 
@@ -52,7 +53,7 @@ record ExportLine(String text, Paragraph range, String space, boolean afterGap, 
                         && paragraphs.get(i + 1).text().isEmpty();
                 Formatting formatting = new Formatting(List.copyOf(bookmarks), paragraph.ruled(), underlined, false);
                 ExportLine first = own.get(0);
-                lines.add(new ExportLine(first.text, first.range, afterGap ? "\n\n" : "\n", afterGap, formatting));
+                lines.add(new ExportLine(first.text, "", first.range, afterGap ? "\n\n" : "\n", afterGap, formatting));
                 lines.addAll(own.subList(1, own.size()));
                 bookmarks.clear();
             }
@@ -67,8 +68,8 @@ record ExportLine(String text, Paragraph range, String space, boolean afterGap, 
         int block = 0;
         for (Paragraph range : ParagraphSplitter.split("", text).paragraphs()) {
             String line = text.substring(range.start(), range.end());
-            lines.add(
-                    new ExportLine(line, range, text.substring(end, range.start()), range.block() > block, formatting));
+            lines.add(new ExportLine(
+                    line, "", range, text.substring(end, range.start()), range.block() > block, formatting));
             end = range.end();
             block = range.block();
         }
@@ -101,6 +102,11 @@ record ExportLine(String text, Paragraph range, String space, boolean afterGap, 
         return formatting.continued || (!afterGap && length >= MIN_WRAPPED_LENGTH && length <= MAX_WRAPPED_LENGTH);
     }
 
+    /** Returns the line as the file has it. */
+    String withLabel() {
+        return label + text;
+    }
+
     /** Returns the line without its label. It may be empty. */
     ExportLine value() {
         return from(ExportLines.labelEnd(text));
@@ -110,6 +116,7 @@ record ExportLine(String text, Paragraph range, String space, boolean afterGap, 
     ExportLine from(int offset) {
         String rest = ParagraphSplitter.trim(text.substring(offset));
         Paragraph place = new Paragraph(range.index(), range.block(), range.end() - rest.length(), range.end());
-        return new ExportLine(rest, place, space, afterGap, formatting);
+        String before = label + text.substring(0, text.length() - rest.length());
+        return new ExportLine(rest, before, place, space, afterGap, formatting);
     }
 }

@@ -78,6 +78,10 @@ final class ExportMarkers {
         return line.matches(NEXIS_COUNTER) || line.matches(PLAIN_COUNTER);
     }
 
+    static boolean isOfNexisUni(ExportLine line) {
+        return line.hasBookmark(BOOKMARK) || line.matches(END_OF_DOCUMENT);
+    }
+
     static boolean endsArticle(ExportLine line) {
         return line.matches(END_OF_DOCUMENT) || line.matches(ACCESSION);
     }

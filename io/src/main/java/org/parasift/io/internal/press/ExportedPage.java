@@ -27,7 +27,8 @@ public final class ExportedPage {
         // The text of an article without a body is its title in one line, and phrase rules must agree on both.
         boolean isOneLine = omitted.headline().isEmpty() || text.strip().equals(title);
         List<String> headline = isOneLine && !title.isEmpty() ? List.of(title) : omitted.headline();
-        return page.build(id, text, metadata, headline, omitted.fields(), "");
+        return page.build(
+                id, text, metadata, headline, omitted.fields(), omitted.ruled().encode());
     }
 
     private static String cell(TableRow row, String column) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An export that is laid out in lines, in any file format. It is divided into pieces, and each piece is read by the layout
@@ -60,29 +61,18 @@ record LineExport(List<List<ExportLine>> pieces, List<ArticleParts> articles) {
                 outside(), known().stream().map(ArticleParts::text).toList());
     }
 
-    /** Returns each article with only its body as its text. */
-    List<PressArticle> bodies() {
-        List<PressArticle> bodies = new ArrayList<>();
-        for (int i = 0; i < pieces.size(); i++) {
-            ArticleParts parts = articles.get(i);
-            bodies.add(parts.citation().withText(parts.text()).with(omitted(pieces.get(i), parts)));
-        }
-        return bodies;
-    }
-
-    /** Collects lines from the headline to the end marker. A cover page or a search summary is about the whole file. */
-    private static OmittedLines omitted(List<ExportLine> piece, ArticleParts parts) {
-        String title = parts.citation().title();
-        int start = Math.max(0, HeadlineLines.start(title, piece));
-        int end = ExportLines.find(piece, start, ExportMarkers::endsArticle);
-        List<ExportLine> lines = piece.subList(start, Math.min(end + 1, piece.size()));
-        Set<String> body = Set.copyOf(ExportLine.texts(parts.body()));
-        String fields = ExportLine.texts(lines).stream()
-                .filter(line -> !body.contains(line))
-                .collect(Collectors.joining("\n"));
-        return new OmittedLines(
-                ExportLine.texts(HeadlineLines.find(title, lines)),
-                parts.citation().source() + "\n" + fields);
+    /**
+     * Returns each article with only its body as its text.
+     *
+     * @param isWord whether the lines are from a Word or RTF file
+     */
+    List<PressArticle> bodies(boolean isWord) {
+        List<ArticleLines> all = IntStream.range(0, pieces.size())
+                .mapToObj(i -> ArticleLines.of(pieces.get(i), articles.get(i)))
+                .toList();
+        // Phrase rules work as in version 0.7.0, which split only these files and read the others whole.
+        boolean rulesSeeFields = !(isWord && all.stream().anyMatch(ArticleLines::hasOlderNexisUniLayout));
+        return all.stream().map(article -> article.body(rulesSeeFields)).toList();
     }
 
     /** Returns the articles that a layout has read. */

@@ -65,13 +65,13 @@ public final class PressExports {
         // Any other text is a site's own, which is best classified as a page.
         Optional<LineExport> export = LineExport.of(lines, true)
                 .filter(found -> found.known().size() == found.articles().size());
-        return bodies(export, lines, warnings);
+        return bodies(export, lines, false, warnings);
     }
 
     /** Returns the articles of a Word or RTF file. */
     public static List<PressArticle> inWord(List<WordParagraph> paragraphs, Consumer<String> warnings) {
         List<ExportLine> lines = ExportLine.inWord(paragraphs);
-        return bodies(LineExport.of(lines, true), lines, warnings);
+        return bodies(LineExport.of(lines, true), lines, true, warnings);
     }
 
     /** Returns whether the first paragraphs of a file that cannot be read to its end have a marker of an export. */
@@ -168,12 +168,12 @@ public final class PressExports {
     }
 
     private static List<PressArticle> bodies(
-            Optional<LineExport> export, List<ExportLine> lines, Consumer<String> warnings) {
+            Optional<LineExport> export, List<ExportLine> lines, boolean isWord, Consumer<String> warnings) {
         if (export.isEmpty()) {
             return notSplit(lines, warnings);
         }
         reportOutside(export.get().outside(), warnings);
-        return export.get().bodies();
+        return export.get().bodies(isWord);
     }
 
     private static List<PressArticle> notSplit(List<ExportLine> lines, Consumer<String> warnings) {

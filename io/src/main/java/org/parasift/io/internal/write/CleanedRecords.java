@@ -101,8 +101,9 @@ public final class CleanedRecords {
         String heading = bodyOnly ? "" : ExportHeadings.aboveCleaned(text, result);
         String plain = mark + heading + rest + (lineEnded ? "" : "\n");
         String log = options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "";
-        if (options.logged && !heading.isEmpty()) {
-            log = RemovedRecord.withHeading(log, mark.length(), mark.length() + heading.length());
+        if (options.logged) {
+            int added = heading.length() + ExportHeadings.lengthOfKeptFields(text, result);
+            log = RemovedRecord.withHeading(log, mark.length(), mark.length() + added);
         }
         return new Entry(json ? JsonRecords.cleaned(text, rest, result, duplicateOf) : plain, log);
     }
@@ -228,7 +229,8 @@ public final class CleanedRecords {
         } else {
             log.put("source", Base64.getEncoder().encodeToString(source));
         }
-        return new Entry(written, log + "\n");
+        return new Entry(
+                written, RemovedRecord.withHeading(log + "\n", 0, ExportHeadings.lengthOfKeptFields(text, result)));
     }
 
     /** Formats rows with their original values, after the header if {@code head} shows that they are the first. */

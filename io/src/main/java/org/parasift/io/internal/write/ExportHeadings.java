@@ -40,7 +40,16 @@ public final class ExportHeadings {
         String title = result.exportedTitle()
                 .filter(own -> text.origin().format() != Format.TEXT)
                 .orElseGet(() -> result.isDroppedByTopicFilter() ? "" : titleWithoutDroppedLines(text, result));
-        return heading(text, title, result.text(), text.origin().structure().isPresent());
+        return heading(
+                text,
+                title,
+                result.textWithKeptFields(),
+                text.origin().structure().isPresent());
+    }
+
+    /** Returns the length of the lines that keep phrases have put above a cleaned text. */
+    static int lengthOfKeptFields(Document.Text text, CleanedArticle result) {
+        return isExported(text) ? result.textWithKeptFields().indexOf(result.text()) : 0;
     }
 
     /** Returns what precedes a text that is written without cleaning. A text export still has its header. */

@@ -29,7 +29,7 @@ final class OriginalText {
             original.append(kept, at, at + before).append(span.path("text").asText());
             at += before;
         }
-        // Remove the line terminator that clean added to a text without one.
+        // Remove what clean appended: a missing line terminator, or the kept fields of an export.
         original.append(kept, at, at + Math.max(0, Math.min(kept.length() - at, length - original.length())));
         if (original.length() != length) {
             throw new MalformedDataException(

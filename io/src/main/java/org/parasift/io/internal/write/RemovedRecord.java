@@ -32,7 +32,8 @@ import org.parasift.train.io.TableRow;
  * be processed has {@code "status": "error"} and, if it was a line, its bytes in Base64 as {@code source}. A record that was left
  * out of the output has {@code omitted} and {@code source}.
  *
- * <p>For text output, {@code heading} locates the title that was inserted above an article of a press export.
+ * <p>{@code heading} locates the title and the kept fields that were inserted above an article of a press export. Fields
+ * below it are whatever exceeds the original's length.
  *
  * <p>For table output, {@code written} is the length of the record's output. {@code cell} and {@code separator} locate the
  * text in it, and {@code results} the added columns; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
@@ -94,10 +95,13 @@ public final class RemovedRecord {
         return with(others, new JsonWriter().put("source", Base64.getEncoder().encodeToString(original)));
     }
 
-    /** Adds the range of the cleaned text that {@link ExportHeadings} inserted to a log line. */
+    /** Adds the range of the cleaned text that {@link ExportHeadings} inserted to a log line, unless it is empty. */
     static String withHeading(String line, int start, int end) {
-        return with(
-                line, new JsonWriter().putJson("heading", List.of(start, end).toString()));
+        return start == end
+                ? line
+                : with(
+                        line,
+                        new JsonWriter().putJson("heading", List.of(start, end).toString()));
     }
 
     /** Adds the checksums of a cleaned file and its original to a log line. */
