@@ -1,10 +1,12 @@
 package org.parasift.classify;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.PhraseRules.Phrase;
 import org.parasift.classify.internal.text.ExportFields;
 
@@ -46,21 +48,57 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
         return Optional.of(kept.size() == headline.size() ? title : String.join(" ", kept));
     }
 
-    /** Returns the lines that keep phrases match. A kept line of the headline brings those that have no phrase. */
+    /** Returns the lines that keep phrases match, with the rest of a headline that one of them belongs to. */
     KeptLines keptBy(PhraseRules rules) {
-        if (rules.keep.isEmpty()) {
-            return KeptLines.NONE;
+        return rules.keep.isEmpty()
+                ? KeptLines.NONE
+                : new KeptLines(kept(ruled.above(), rules), kept(ruled.below(), rules));
+    }
+
+    /**
+     * Returns the phrase that keeps a line of the headline, under the index of each of its lines. It decides those that have
+     * no phrase of their own, so that the headline stays in one piece.
+     *
+     * @param lines lines of the export, among which the headline may be
+     */
+    Map<Integer, Phrase> keeperOfHeadline(List<String> lines, PhraseRules rules) {
+        List<Integer> indices = indicesOfHeadline(lines);
+        for (int index : indices) {
+            Phrase phrase = phraseIn(lines.get(index), rules);
+            if (phrase != null && phrase.keep()) {
+                return indices.stream().collect(Collectors.toMap(own -> own, own -> phrase));
+            }
         }
-        boolean keepsHeadline = headline.stream().anyMatch(line -> isKept(line, rules, false));
-        Predicate<String> kept = line -> isKept(line, rules, keepsHeadline && headline.contains(line));
-        return new KeptLines(
-                ruled.above().stream().filter(kept).toList(),
-                ruled.below().stream().filter(kept).toList());
+        return Map.of();
+    }
+
+    /** Finds a headline of several lines. A label such as {@code HEADLINE:} may precede the first one. */
+    private List<Integer> indicesOfHeadline(List<String> lines) {
+        int count = headline.size();
+        for (int first = 0; count > 1 && first + count <= lines.size(); first++) {
+            if (lines.get(first).endsWith(headline.get(0))
+                    && lines.subList(first + 1, first + count).equals(headline.subList(1, count))) {
+                return IntStream.range(first, first + count).boxed().toList();
+            }
+        }
+        return List.of();
+    }
+
+    private List<String> kept(List<String> lines, PhraseRules rules) {
+        Map<Integer, Phrase> keeper = keeperOfHeadline(lines, rules);
+        return IntStream.range(0, lines.size())
+                .filter(i -> isKept(lines.get(i), rules, keeper.containsKey(i)))
+                .mapToObj(lines::get)
+                .toList();
     }
 
     private static boolean isKept(String line, PhraseRules rules, boolean byDefault) {
-        Phrase phrase = rules.winners(List.of(line)).get(0);
+        Phrase phrase = phraseIn(line, rules);
         return phrase == null ? byDefault : phrase.keep();
+    }
+
+    private static @Nullable Phrase phraseIn(String line, PhraseRules rules) {
+        return rules.winners(List.of(line)).get(0);
     }
 
     /** The lines that phrases add before and after the cleaned text. */

@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.PhraseRules.Phrase;
 import org.parasift.classify.Predictions.Entry;
@@ -13,11 +14,18 @@ record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabel
         if (rules.isEmpty()) {
             return predictions;
         }
+        List<String> fields = predictions.paragraphs().stream()
+                .map(line -> export.fieldAndBody(line.verdict().paragraph()).get(0))
+                .toList();
+        Map<Integer, Phrase> keeper = export.header().keeperOfHeadline(fields, rules);
         List<Entry> paragraphs = new ArrayList<>();
         List<Entry> segments = new ArrayList<>();
         for (List<Entry> own : predictions.segmentsByParagraph()) {
-            Entry line = predictions.paragraphs().get(paragraphs.size());
-            Optional<Entry> decided = phraseIn(line).map(phrase -> line.overridden(phrase, dropLabels));
+            int index = paragraphs.size();
+            Entry line = predictions.paragraphs().get(index);
+            Optional<Entry> decided = phraseIn(line)
+                    .or(() -> Optional.ofNullable(keeper.get(index)))
+                    .map(phrase -> line.overridden(phrase, dropLabels));
             paragraphs.add(decided.orElse(line));
             segments.addAll(decided.map(List::of).orElse(own));
         }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 
@@ -218,10 +219,54 @@ class ExportHeadlineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"talks resume", "truce holds"})
-    void aKeptLineOfAHeadlineIsNotRepeated(String phrase) throws IOException {
-        Path file = export("a.rtf", EXPORT.replace("Talks resume", "Talks resume\nTruce holds"));
-        assertThat(out("clean", file, "--keep", phrase)).startsWith("Talks resume\n\nTruce holds\n\n" + TALKS);
+    @CsvSource({"a.txt, ''", "a.rtf, ''", "a.txt, 'HEADLINE: '", "a.rtf, 'HEADLINE: '"})
+    void aKeptLineOfAHeadlineIsNotRepeated(String name, String label) throws IOException {
+        Path file = export(name, EXPORT.replace("Talks resume", label + "Talks resume\nTruce holds"));
+        for (String phrase : List.of("talks resume", "truce holds")) {
+            assertThat(linesOf(out("clean", file, "--keep", phrase)))
+                    .containsExactly(label + "Talks resume", "Truce holds", TALKS);
+        }
+        assertThat(linesOf(out("clean", file, "--keep", "truce holds", "--drop", "talks resume")))
+                .containsExactly("Truce holds", TALKS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.txt", "a.html"})
+    void aKeptFieldOfAnOffTopicArticleIsBelowItsTitle(String name) throws IOException {
+        assertThat(linesOf(out("clean", export(name), "--keep", "soccer", "--skip-off-topic")))
+                .containsExactly("Talks resume", TALKS, "Rovers win", "SUBJECT: SOCCER");
+    }
+
+    @Test
+    void aLeadAndACaptionMoveNoKeptFieldPastTheStory() throws IOException {
+        String article =
+                article("Talks resume", TALKS, "DIPLOMACY").replace("LENGTH:", "HIGHLIGHT: A truce is near.\n\nLENGTH:")
+                        + "\nGRAPHIC: Envoys arrive in Geneva.\n";
+        assertThat(linesOf(out("clean", export("a.html", article), "--keep", "length", "--keep", "load date")))
+                .containsSubsequence("LENGTH: 9 words", TALKS, "LOAD-DATE: March 9, 2031");
+    }
+
+    @Test
+    void aTableOfContentsIsNoPartOfAnArticleWithoutANumber() throws IOException {
+        String contents = "Talks resume\n\nRovers win\n\nClient/Matter: none\n\nSearch Terms: truce\n\n";
+        String header = "Talks resume\n\nThe Courier\n\nMarch 4, 2031\n\nLength: 9 words\n\nBody\n\n";
+        Path file = export("a.html", contents + header + TALKS + "\n\nEnd of Document");
+        assertThat(linesOf(out("clean", file, "--keep", "rovers win", "--keep", "talks resume")))
+                .containsExactly("Talks resume", TALKS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SE World News\nHD Talks resume\nWC 9 words\nPD 4 March 2031\nSN The Courier\nLP ",
+                "World News\nTalks resume\n\n9 words\n4 March 2031\nThe Courier\nCopyright 2031\n\n"
+            })
+    void aPhraseKeepsTheSectionAboveAFactivaHeadline(String header) throws IOException {
+        String cover = "Page 1 of 2 \\'a9 2031 Factiva, Inc.\n\nSearch: world news\n\nSorted by: date\n\n";
+        Path file = export("a.rtf", cover + header + TALKS + "\n\nDocument COURIE0020310304er3400001\n");
+        assertThat(out("clean", file, "--keep", "world news", "--keep", "sorted by"))
+                .contains("World News", TALKS)
+                .doesNotContain("Search", "Sorted");
     }
 
     @Test
@@ -316,6 +361,10 @@ class ExportHeadlineTest {
                 "BODY: " + body,
                 "SUBJECT: " + subject,
                 "LOAD-DATE: March 9, 2031\n");
+    }
+
+    private static List<String> linesOf(String text) {
+        return text.lines().filter(line -> !line.isBlank()).toList();
     }
 
     private static String rtf(String text) {

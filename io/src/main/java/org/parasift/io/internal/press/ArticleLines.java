@@ -3,25 +3,19 @@ package org.parasift.io.internal.press;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.parasift.classify.internal.text.ExportFields;
 
 /**
- * The lines of an exported article, from its number or headline to its end marker. A cover page and a search summary are
+ * The lines of an exported article, from its number, section or headline to its end marker. A cover page and a search summary are
  * about the whole file, so they are not among them.
  */
 record ArticleLines(List<ExportLine> lines, List<ExportLine> headline, ArticleParts parts) {
     /** Selects the lines of the article that a layout has read from a piece. */
     static ArticleLines of(List<ExportLine> piece, ArticleParts parts) {
-        // A table of contents repeats the headline before the article's number.
-        String first = parts.body().isEmpty() ? "" : parts.body().get(0).withLabel();
-        int body = ExportLines.find(piece, 0, line -> line.text().equals(first));
-        int counter = ExportLines.findLast(piece.subList(0, body), ExportMarkers::isCounter);
-        List<ExportLine> rest = piece.subList(Math.max(0, counter), piece.size());
-        String title = parts.citation().title();
-        int start = counter < 0 ? Math.max(0, HeadlineLines.start(title, rest)) : 0;
-        int end = Math.min(ExportLines.find(rest, start, ExportMarkers::endsArticle) + 1, rest.size());
-        List<ExportLine> lines = rest.subList(start, end);
-        return new ArticleLines(lines, HeadlineLines.find(title, lines), parts);
+        int end = Math.min(ExportLines.find(piece, parts.start(), ExportMarkers::endsArticle) + 1, piece.size());
+        List<ExportLine> lines = piece.subList(parts.start(), end);
+        return new ArticleLines(lines, HeadlineLines.find(parts.citation().title(), lines), parts);
     }
 
     /** Returns whether this is from Nexis Uni, and lacks the bookmark that its newer files have below the headline. */
@@ -40,19 +34,43 @@ record ArticleLines(List<ExportLine> lines, List<ExportLine> headline, ArticlePa
         return parts.citation().withText(parts.text()).with(omitted(rulesSeeFields));
     }
 
+    /** Returns the article with all lines of a text file as its text. Phrase rules need only a headline of several lines. */
+    PressArticle whole(String text) {
+        PressArticle article = parts.citation().withText(text);
+        return headline.size() > 1
+                ? article.with(new OmittedLines(ExportLine.texts(headline), "", ExportFields.NONE))
+                : article;
+    }
+
     private OmittedLines omitted(boolean rulesSeeFields) {
         // The text of an article without a body is its headline.
         List<ExportLine> text = parts.body().isEmpty() ? headline : parts.body();
         Set<String> inText = text.stream().map(ExportLine::withLabel).collect(Collectors.toSet());
-        int end = ExportLines.findLast(lines, line -> inText.contains(line.text())) + 1;
+        int middle = middleOf(inText);
         ExportFields fields = new ExportFields(
-                without(inText, lines.subList(0, end)),
+                without(inText, lines.subList(0, middle)),
                 text.stream().map(ExportLine::label).toList(),
-                without(inText, lines.subList(end, lines.size())));
+                without(inText, lines.subList(middle, lines.size())));
         return new OmittedLines(
                 ExportLine.texts(headline),
                 parts.citation().source() + "\n" + fields.encode(),
                 rulesSeeFields ? fields : ExportFields.NONE);
+    }
+
+    /**
+     * Returns the index of the line after half of a text. Fields may follow a lead or precede a caption, so the ends of the
+     * text do not show whether a field is above or below the story.
+     */
+    private int middleOf(Set<String> text) {
+        long[] lengths = lines.stream()
+                .mapToLong(line -> text.contains(line.text()) ? line.text().length() : 0)
+                .toArray();
+        long half = (LongStream.of(lengths).sum() + 1) / 2;
+        int index = 0;
+        for (long passed = 0; passed < half; index++) {
+            passed += lengths[index];
+        }
+        return index;
     }
 
     private static List<String> without(Set<String> texts, List<ExportLine> lines) {

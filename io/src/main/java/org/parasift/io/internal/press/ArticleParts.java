@@ -9,12 +9,14 @@ import java.util.stream.Stream;
 /**
  * What a layout finds in the lines of one article. Any line that is in neither list is the database's own.
  *
+ * @param start the index of the article's first line in its piece, which may begin with a cover page
  * @param body the lines of the story, without their labels
  * @param outside the prose above or below the article, such as a user's notes
  * @param signs how many signs of the layout the lines have; one that ordinary texts never have counts twice
  * @param spaced whether blank lines separate the paragraphs of a Word file, even if it has no empty ones
  */
-record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> outside, int signs, boolean spaced) {
+record ArticleParts(
+        Citation citation, int start, List<ExportLine> body, List<ExportLine> outside, int signs, boolean spaced) {
     /** A piece with fewer signs keeps all its lines. Several pieces with this many are an export. */
     static final int SIGNS_OF_ARTICLE = 2;
 
@@ -26,7 +28,7 @@ record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> o
 
     /** Returns the parts of lines that no layout knows. */
     static ArticleParts unknown(List<ExportLine> lines) {
-        return new ArticleParts(Citation.NONE, lines, List.of(), 0, true);
+        return new ArticleParts(Citation.NONE, 0, lines, List.of(), 0, true);
     }
 
     static int count(boolean... signs) {
@@ -40,7 +42,16 @@ record ArticleParts(Citation citation, List<ExportLine> body, List<ExportLine> o
     /** Returns these parts with more prose outside the article. */
     ArticleParts withOutside(List<ExportLine> prose) {
         return new ArticleParts(
-                citation, body, Stream.concat(outside.stream(), prose.stream()).toList(), signs, spaced);
+                citation,
+                start,
+                body,
+                Stream.concat(outside.stream(), prose.stream()).toList(),
+                signs,
+                spaced);
+    }
+
+    ArticleParts withStart(int index) {
+        return new ArticleParts(citation, index, body, outside, signs, spaced);
     }
 
     /** Returns the body and the prose around it, in the order of a text file. */

@@ -8,7 +8,7 @@ import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.TableRow;
 
-/** Builds the page of an exported article. An article of a text export has one only if it has subheadings. */
+/** Builds the page of an exported article. In a text export, only one with subheadings or several headline lines has it. */
 public final class ExportedPage {
     private ExportedPage() {}
 

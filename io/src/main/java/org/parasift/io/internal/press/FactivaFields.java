@@ -62,8 +62,8 @@ final class FactivaFields {
         }
         Citation citation = new Citation(
                 fields.getOrDefault("HD", ""), fields.getOrDefault("SN", ""), fields.getOrDefault("PD", ""));
-        return Optional.of(
-                new ArticleParts(citation, body, CoverPage.proseIn(lines.subList(0, first)), markers + 2, false));
+        return Optional.of(new ArticleParts(
+                citation, first, body, CoverPage.proseIn(lines.subList(0, first)), markers + 2, false));
     }
 
     /** A line of the story may start with "IN" or "AN", and a cell of its table may be "CO". */

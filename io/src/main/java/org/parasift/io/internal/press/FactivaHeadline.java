@@ -25,6 +25,14 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
         return isNear ? fromBookmark(lines, bookmarked, count) : byLayout(lines, count);
     }
 
+    /** Returns the index of the article's first line. Below a cover page, only a usual name is known to be its section. */
+    int startOfArticle(List<ExportLine> lines) {
+        int above = ExportLines.findLast(lines.subList(0, start), line -> !doubtful.contains(line));
+        boolean isSection = above == 0
+                || (above > 0 && SectionNames.matches(lines.get(above).text()));
+        return isSection ? above : above + 1;
+    }
+
     private static FactivaHeadline fromBookmark(List<ExportLine> lines, int start, int count) {
         int gap = ExportLines.findLast(lines.subList(0, count + 1), ExportLine::afterGap);
         int end = Headlines.end(lines, gap > start && isSetOff(lines, gap, count) ? gap - 1 : start, count);

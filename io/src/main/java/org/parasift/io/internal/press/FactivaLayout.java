@@ -42,7 +42,16 @@ final class FactivaLayout {
                 .toList();
         return FactivaFields.read(lines, markers)
                 .or(() -> dateIndex(lines, markers > 0).map(date -> parts(lines, date, markers)))
-                .map(parts -> parts.withOutside(notes));
+                .map(parts -> parts.withOutside(notes).withStart(indexWithFooters(piece, parts.start())));
+    }
+
+    /** Converts an index that does not count the page footers to an index in the piece. */
+    private static int indexWithFooters(List<ExportLine> piece, int index) {
+        return IntStream.range(0, piece.size())
+                .filter(i -> !isPageFooter(piece.get(i)))
+                .skip(index)
+                .findFirst()
+                .orElse(0);
     }
 
     /** Returns whether the lines after the last article are the table with the search's terms and time. */
@@ -87,7 +96,8 @@ final class FactivaLayout {
         List<ExportLine> body = new ArrayList<>(headline.doubtful());
         body.addAll(withoutClosingFields(lines.subList(start, lines.size()), citation.source()));
         int signs = markers + 1 + ArticleParts.count(FactivaHeader.startsAt(lines, count));
-        return new ArticleParts(citation, body, CoverPage.proseIn(lines.subList(0, headline.start())), signs, false);
+        List<ExportLine> notes = CoverPage.proseIn(lines.subList(0, headline.start()));
+        return new ArticleParts(citation, headline.startOfArticle(lines), body, notes, signs, false);
     }
 
     /** Returns the index of the body. A short line belongs to the header only if a sign of its end follows. */

@@ -19,19 +19,14 @@ final class HeadlineLines {
 
     /** Returns the first lines that spell a title, without their label. The result is empty if there are none. */
     static List<ExportLine> find(String title, List<ExportLine> lines) {
-        int start = start(title, lines);
-        return start < 0 ? List.of() : spelling(letters(title), lines, start);
-    }
-
-    /** Returns the index of the first line that {@link #find} returns, or -1. */
-    static int start(String title, List<ExportLine> lines) {
         String letters = letters(title);
         for (int first = 0; first < lines.size() && !letters.isEmpty(); first++) {
-            if (!spelling(letters, lines, first).isEmpty()) {
-                return first;
+            List<ExportLine> run = spelling(letters, lines, first);
+            if (!run.isEmpty()) {
+                return run;
             }
         }
-        return -1;
+        return List.of();
     }
 
     private static List<ExportLine> spelling(String letters, List<ExportLine> lines, int first) {

@@ -74,8 +74,8 @@ final class NexisLayout {
         boolean hasOwnCounter = counter.matches(ExportMarkers.NEXIS_COUNTER);
         // A collection of letters may have a plain counter and a date too.
         int signs = hasOwnCounter || hasField ? 1 + ArticleParts.count(hasOwnCounter, header.hasDate(), hasField) : 1;
-        return Optional.of(
-                new ArticleParts(header.citation().withSubheadings(subheadings), body, outside, signs, false));
+        return Optional.of(new ArticleParts(
+                header.citation().withSubheadings(subheadings), cover.size(), body, outside, signs, false));
     }
 
     /** Adds the prose among the fields of the header, and returns the index after the last field. */

@@ -82,6 +82,7 @@ final class NexisUniLayout {
         }
         return new ArticleParts(
                 header.citation().withSubheadings(header.doubtful()),
+                header.headline(),
                 body,
                 NexisResultList.proseIn(lines.subList(0, header.headline())),
                 markers == 0 || signs == 0 ? signs - 1 : signs + markers,

@@ -100,7 +100,9 @@ public final class PressExports {
         int start = 0;
         for (int i = 0; i < pieces.size(); i++) {
             int end = i + 1 < pieces.size() ? cut(text, pieces.get(i), pieces.get(i + 1)) : text.length();
-            articles.add(export.get().articles().get(i).citation().withText(text.substring(start, end)));
+            ArticleLines article =
+                    ArticleLines.of(pieces.get(i), export.get().articles().get(i));
+            articles.add(article.whole(text.substring(start, end)));
             start = end;
         }
         return articles;

@@ -66,6 +66,7 @@ final class ProQuestLayout {
         // A record without any text would fail, although the database lists it.
         return Optional.of(new ArticleParts(
                 citation,
+                hasCounter ? title - 1 : title,
                 body.isEmpty() ? piece.subList(title, Math.max(title + 1, titleEnd)) : body,
                 outside,
                 rule >= 0 || hasId ? signs : 0,
