@@ -56,8 +56,8 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
     }
 
     /**
-     * Returns the phrase that keeps a line of the headline, under the index of each of its lines. It decides those that have
-     * no phrase of their own, so that the headline stays in one piece.
+     * Returns the phrase that keeps a line of the headline, under the indices of its lines that have no phrase of their own.
+     * It keeps those too, so that the headline stays in one piece.
      *
      * @param lines lines of the export, among which the headline may be
      */
@@ -66,7 +66,9 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
         for (int index : indices) {
             Phrase phrase = phraseIn(lines.get(index), rules);
             if (phrase != null && phrase.keep()) {
-                return indices.stream().collect(Collectors.toMap(own -> own, own -> phrase));
+                return indices.stream()
+                        .filter(own -> phraseIn(lines.get(own), rules) == null)
+                        .collect(Collectors.toMap(own -> own, own -> phrase));
             }
         }
         return Map.of();

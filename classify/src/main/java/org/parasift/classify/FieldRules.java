@@ -14,10 +14,10 @@ record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabel
         if (rules.isEmpty()) {
             return predictions;
         }
-        List<String> fields = predictions.paragraphs().stream()
-                .map(line -> export.fieldAndBody(line.verdict().paragraph()).get(0))
+        List<String> lines = predictions.paragraphs().stream()
+                .map(line -> String.join("", export.fieldAndBody(line.verdict().paragraph())))
                 .toList();
-        Map<Integer, Phrase> keeper = export.header().keeperOfHeadline(fields, rules);
+        Map<Integer, Phrase> keeper = export.header().keeperOfHeadline(lines, rules);
         List<Entry> paragraphs = new ArrayList<>();
         List<Entry> segments = new ArrayList<>();
         for (List<Entry> own : predictions.segmentsByParagraph()) {

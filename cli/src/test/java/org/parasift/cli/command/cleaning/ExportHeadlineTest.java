@@ -230,6 +230,14 @@ class ExportHeadlineTest {
                 .containsExactly("Truce holds", TALKS);
     }
 
+    @Test
+    void aKeptLineOfAHeadlineIsNotRepeatedInAFileWithOneArticle() throws IOException {
+        Path file = export("a.txt", article("Rovers win\nFans cheer", MATCH, "SOCCER"));
+        assertThat(linesOf(out("clean", file, "--keep", "fans cheer"))).containsExactly("Rovers win", "Fans cheer");
+        assertThat(linesOf(out("clean", file, "--keep", "fans cheer", "--drop", "rovers win")))
+                .containsExactly("Fans cheer");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"a.txt", "a.html"})
     void aKeptFieldOfAnOffTopicArticleIsBelowItsTitle(String name) throws IOException {
@@ -237,11 +245,13 @@ class ExportHeadlineTest {
                 .containsExactly("Talks resume", TALKS, "Rovers win", "SUBJECT: SOCCER");
     }
 
-    @Test
-    void aLeadAndACaptionMoveNoKeptFieldPastTheStory() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"1, 1", "20, 1", "1, 20"})
+    void aLeadAndACaptionMoveNoKeptFieldPastTheStory(int leadSentences, int captionSentences) throws IOException {
+        String lead = "HIGHLIGHT:" + " A truce is near.".repeat(leadSentences);
+        String caption = "GRAPHIC:" + " Envoys arrive in Geneva.".repeat(captionSentences);
         String article =
-                article("Talks resume", TALKS, "DIPLOMACY").replace("LENGTH:", "HIGHLIGHT: A truce is near.\n\nLENGTH:")
-                        + "\nGRAPHIC: Envoys arrive in Geneva.\n";
+                article("Talks resume", TALKS, "DIPLOMACY").replace("LENGTH:", lead + "\n\nLENGTH:") + "\n" + caption;
         assertThat(linesOf(out("clean", export("a.html", article), "--keep", "length", "--keep", "load date")))
                 .containsSubsequence("LENGTH: 9 words", TALKS, "LOAD-DATE: March 9, 2031");
     }
@@ -259,7 +269,8 @@ class ExportHeadlineTest {
     @ValueSource(
             strings = {
                 "SE World News\nHD Talks resume\nWC 9 words\nPD 4 March 2031\nSN The Courier\nLP ",
-                "World News\nTalks resume\n\n9 words\n4 March 2031\nThe Courier\nCopyright 2031\n\n"
+                "World News\nTalks resume\n\n9 words\n4 March 2031\nThe Courier\nCopyright 2031\n\n",
+                "World News Diary\n{\\*\\bkmkstart toc1}Talks resume\n\n9 words\n4 March 2031\nThe Courier\nCopyright 2031\n\n"
             })
     void aPhraseKeepsTheSectionAboveAFactivaHeadline(String header) throws IOException {
         String cover = "Page 1 of 2 \\'a9 2031 Factiva, Inc.\n\nSearch: world news\n\nSorted by: date\n\n";

@@ -58,19 +58,25 @@ record ArticleLines(List<ExportLine> lines, List<ExportLine> headline, ArticlePa
     }
 
     /**
-     * Returns the index of the line after half of a text. Fields may follow a lead or precede a caption, so the ends of the
+     * Returns the index of the line after half of the story. Fields may follow a lead or precede a caption, so the ends of the
      * text do not show whether a field is above or below the story.
      */
     private int middleOf(Set<String> text) {
-        long[] lengths = lines.stream()
-                .mapToLong(line -> text.contains(line.text()) ? line.text().length() : 0)
+        long[] weights = lines.stream()
+                .mapToLong(line -> text.contains(line.text()) ? weight(line) : 0)
                 .toArray();
-        long half = (LongStream.of(lengths).sum() + 1) / 2;
+        long half = (LongStream.of(weights).sum() + 1) / 2;
         int index = 0;
         for (long passed = 0; passed < half; index++) {
-            passed += lengths[index];
+            passed += weights[index];
         }
         return index;
+    }
+
+    /** A lead, an abstract or a caption decides only where there is no story. */
+    private static int weight(ExportLine line) {
+        boolean isSupplement = ExportLines.isSupplement(line.text()) || line.startsWith(ProQuestHeader.ABSTRACT);
+        return isSupplement ? 1 : line.text().length();
     }
 
     private static List<String> without(Set<String> texts, List<ExportLine> lines) {

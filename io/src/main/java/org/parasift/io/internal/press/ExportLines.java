@@ -19,9 +19,12 @@ final class ExportLines {
 
     private static final Pattern WHITESPACE = Pattern.compile("[\\h\\v]+");
 
-    /** The Nexis fields that hold text of the publication, such as its lead and captions. */
-    private static final Pattern PROSE_LABEL = Pattern.compile(
-            "(?i)highlight|encart|abstract|body|texte?|full text" + "|graphic|grafik|graphique|correction|korrektur");
+    /** The Nexis fields that hold the story. */
+    private static final Pattern STORY_LABEL = Pattern.compile("(?i)body|texte?|full text");
+
+    /** The Nexis fields that hold other text of the publication, such as its lead and captions. */
+    private static final Pattern SUPPLEMENT_LABEL =
+            Pattern.compile("(?i)highlight|encart|abstract|graphic|grafik|graphique|correction|korrektur");
 
     private static final Pattern FINAL_PUNCTUATION = Pattern.compile("[.!?…]\\h?[\"'”“’»]?$");
     private static final Pattern LOWER_CASE_WORD = Pattern.compile("(?<=\\h)\\p{Ll}");
@@ -144,7 +147,12 @@ final class ExportLines {
     }
 
     static boolean isProseField(String line) {
-        return PROSE_LABEL.matcher(label(line)).matches();
+        return isSupplement(line) || STORY_LABEL.matcher(label(line)).matches();
+    }
+
+    /** Returns whether a line has the label of a lead, an abstract, a caption or a correction. */
+    static boolean isSupplement(String line) {
+        return SUPPLEMENT_LABEL.matcher(label(line)).matches();
     }
 
     /** Returns the label of a field, or an empty string for any other line. */

@@ -25,12 +25,15 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
         return isNear ? fromBookmark(lines, bookmarked, count) : byLayout(lines, count);
     }
 
-    /** Returns the index of the article's first line. Below a cover page, only a usual name is known to be its section. */
+    /** Returns the index of the article's first line. Below a cover page, only a bookmark or a usual name shows its section. */
     int startOfArticle(List<ExportLine> lines) {
         int above = ExportLines.findLast(lines.subList(0, start), line -> !doubtful.contains(line));
-        boolean isSection = above == 0
-                || (above > 0 && SectionNames.matches(lines.get(above).text()));
-        return isSection ? above : above + 1;
+        if (above <= 0) {
+            return 0;
+        }
+        ExportLine line = lines.get(above);
+        boolean aboveBookmark = lines.get(start).hasBookmark(BOOKMARK) && !isInContents(line);
+        return aboveBookmark || SectionNames.matches(line.text()) ? above : above + 1;
     }
 
     private static FactivaHeadline fromBookmark(List<ExportLine> lines, int start, int count) {
@@ -85,7 +88,7 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
         if (FactivaHeader.isCompact(lines, count + 1)) {
             for (int i = count; i > 0 && i >= count - 2; i--) {
                 boolean onlyByline = i >= count - 1 || lines.get(i).startsWith(Bylines.START);
-                if (lines.get(i).afterGap() && onlyByline && isHeadline(lines.get(i - 1))) {
+                if (lines.get(i).afterGap() && onlyByline && !isInContents(lines.get(i - 1))) {
                     return i - 1;
                 }
             }
@@ -96,7 +99,7 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
             if (longest < count && ExportLines.isLongProse(line.text())) {
                 break;
             }
-            if (isHeadline(line)
+            if (!isInContents(line)
                     && !line.startsWith(Bylines.START)
                     && (longest == count
                             || line.text().length() >= lines.get(longest).text().length())) {
@@ -124,7 +127,7 @@ record FactivaHeadline(int start, String title, List<ExportLine> doubtful) {
         return found ? byline : count;
     }
 
-    private static boolean isHeadline(ExportLine line) {
-        return !line.text().startsWith("•");
+    private static boolean isInContents(ExportLine line) {
+        return line.text().startsWith("•");
     }
 }
