@@ -56,10 +56,10 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
     }
 
     /**
-     * Returns the phrase that keeps a line of the headline, under the indices of its lines that have no phrase of their own.
-     * It keeps those too, so that the headline stays in one piece.
+     * Extends a keep phrase from one line of the headline to the others, so that the headline stays whole.
      *
-     * @param lines lines of the export, among which the headline may be
+     * @param lines lines of the export, which may include the headline
+     * @return the keep phrase by line index, for the headline lines that match no phrase themselves
      */
     Map<Integer, Phrase> keeperOfHeadline(List<String> lines, PhraseRules rules) {
         List<Integer> indices = indicesOfHeadline(lines);

@@ -73,7 +73,7 @@ record ArticleLines(List<ExportLine> lines, List<ExportLine> headline, ArticlePa
         return index;
     }
 
-    /** A lead, an abstract or a caption decides only where there is no story. */
+    /** Returns the length of a story line, or 1 for a lead, an abstract or a caption, so that the story outweighs them. */
     private static int weight(ExportLine line) {
         boolean isSupplement = ExportLines.isSupplement(line.text()) || line.startsWith(ProQuestHeader.ABSTRACT);
         return isSupplement ? 1 : line.text().length();
