@@ -162,11 +162,14 @@ public final class ArticleIO {
      */
     public static void writePredictions(
             Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
-        PredictionRecords records = new PredictionRecords(format, false, false, false);
+        boolean titles = PredictionRecords.isTable(format) && documents.hasExportAhead();
+        PredictionRecords records = new PredictionRecords(format, false, titles, false, false);
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
+        records = documents.peek().map(records::startingWith).orElse(records);
         out.append(records.header());
         while (documents.hasNext()) {
             Document document = documents.next();
+            records.warnIfTitleIsOmitted(document, documents.notices());
             out.append(array.next(
                     document instanceof Document.Text text
                             ? records.of(text, text.clean(cleaner))

@@ -21,6 +21,7 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
+import org.parasift.io.internal.read.ExportScan;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.ReadProgress;
@@ -132,6 +133,11 @@ public final class Documents implements Iterator<Document>, Closeable {
         return FolderFiles.isIgnored(name);
     }
 
+    /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
+    boolean hasExportAhead() {
+        return ExportScan.anyAmong(sources, options);
+    }
+
     @Override
     public boolean hasNext() {
         while (ahead == null && (reader != null || !sources.isEmpty())) {
@@ -148,6 +154,11 @@ public final class Documents implements Iterator<Document>, Closeable {
         Document next = ahead;
         ahead = null;
         return next;
+    }
+
+    /** Returns the next record without consuming it. */
+    Optional<Document> peek() {
+        return hasNext() ? Optional.ofNullable(ahead) : Optional.empty();
     }
 
     /** Returns the next record, opening the next file if necessary, or null at the end of a file. */

@@ -20,9 +20,11 @@ import org.parasift.cli.internal.run.LineRun;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.read.ExportScan;
+import org.parasift.io.internal.read.Pipe;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.PredictionUnit;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Option;
 /** Writes a prediction for every paragraph. */
 @Command(name = "classify", header = "Writes a prediction for every paragraph.", footer = """
 
-                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
+                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. Phrase rules add the column reason, and press exports in HTML, Word or RTF the column title. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
 
                 For one prediction per row instead of one per paragraph, use 'predict'.
 
@@ -91,16 +93,15 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         load();
         String flags = (details ? " details" : "") + (csvSafe ? " safe" : "") + (segments ? " segments" : "");
-        withOutputFiles(List.of(), () -> "classify " + to + flags + " " + settings(), this::classify);
+        boolean titles = PredictionRecords.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
+        withOutputFiles(
+                List.of(),
+                () -> "classify " + to + flags + (titles ? " titles " : " ") + settings(),
+                files -> classify(files, titles));
     }
 
-    private void classify(@Nullable OutputFiles files) throws IOException {
+    private void classify(@Nullable OutputFiles files, boolean titles) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
-        PredictionRecords records =
-                new PredictionRecords(to, hasPhrases(), csvSafe, files == null && console.isColoured());
-        if (files == null || files.records() == 0) {
-            out.write(records.header(unit()));
-        }
         boolean modelOnly = !hasPhrases()
                 && rescue.isEmpty()
                 && classifier.model().templates().isEmpty();
@@ -108,13 +109,14 @@ public final class ClassifyCommand extends ArticleCommand {
             exitCode = new LineRun(console, input, classifier).run(out, files);
             return;
         }
+        PredictionRecords records =
+                new PredictionRecords(to, hasPhrases(), titles, csvSafe, files == null && console.isColoured());
+        PredictionSink sink = new PredictionSink(out, files, records, unit(), splitRows);
+        if (files == null && mayAwaitHeader()) {
+            sink.begin();
+        }
         DocumentRun run = newRun(files, files == null);
-        JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
-        exitCode = run.run(document -> record(records, document), (document, record) -> {
-            splitRows.add(document);
-            out.write(array.next(record));
-        });
-        out.write(array.end());
+        exitCode = run.run(document -> record(sink.records(), document), sink);
         out.flush();
         run.sum();
         coverage.warn(console);
@@ -122,6 +124,17 @@ public final class ClassifyCommand extends ArticleCommand {
         outcomes.tellLanguages(console);
         outcomes.tellUnchecked(console, classifier.model());
         splitRows.warn(console, classifier.model().labels());
+    }
+
+    /** Returns whether a client may want to read the header before it sends its first record. */
+    private boolean mayAwaitHeader() {
+        return PredictionRecords.isTable(to)
+                && input.names().get(0).equals(Documents.STANDARD_INPUT)
+                && input.readOptions()
+                        .format()
+                        .filter(ExportScan.FORMATS::contains)
+                        .isEmpty()
+                && Pipe.isStalled(input.standardInput(console));
     }
 
     /** Writes the labels of each paragraph. The other formats have room for only one label and its decision. */
@@ -179,7 +192,7 @@ public final class ClassifyCommand extends ArticleCommand {
 
     /** Text and JSON output show a doubtful topic, but a table has no column for it. */
     private void tellDoubtfulTopics() {
-        if (doubtfulTopics.sum() > 0 && (to == PredictionFormat.CSV || to == PredictionFormat.TSV)) {
+        if (doubtfulTopics.sum() > 0 && PredictionRecords.isTable(to)) {
             console.say("review    " + Figures.count(doubtfulTopics.sum(), "article")
                     + " may be off-topic, so even on-topic paragraphs are marked REVIEW (--to text shows which)");
         }

@@ -42,6 +42,8 @@ final class FileArticles extends DocumentReader {
     private final Format format;
     private final Deque<Document> documents = new ArrayDeque<>();
     private boolean done;
+    private boolean skipsPages;
+    private boolean hasExported;
 
     FileArticles(InputStream in, FolderFiles.Entry source, Format format, ReadOptions options) {
         super(in, source.name(), options, new Notices());
@@ -64,6 +66,12 @@ final class FileArticles extends DocumentReader {
             }
         }
         return documents.poll();
+    }
+
+    /** Reads the file only to test whether it is an export in HTML, Word or RTF. This does not parse ordinary pages. */
+    boolean isExport() throws IOException {
+        skipsPages = true;
+        return next() != null && hasExported;
     }
 
     private void read() throws IOException {
@@ -137,11 +145,10 @@ final class FileArticles extends DocumentReader {
 
     private void addPage(String id, String html) {
         List<PressArticle> articles = PressExports.inHtml(html, this::warn);
-        if (articles.isEmpty()) {
+        articles.forEach(this::addExported);
+        if (articles.isEmpty() && !skipsPages) {
             documents.add(Document.ofPage(
                     id, html, options.whole(), InputFiles.shown(name), origin(format), notices, options.markdown()));
-        } else {
-            articles.forEach(this::addExported);
         }
     }
 
@@ -163,6 +170,7 @@ final class FileArticles extends DocumentReader {
 
     /** Adds an article of an HTML or Word export. Databases name all downloads alike, so its id has the folder and suffix. */
     private void addExported(PressArticle article) {
+        hasExported = true;
         int number = documents.size() + 1;
         String id = folder + InputFiles.fileName(name) + ":" + number;
         Document.Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());

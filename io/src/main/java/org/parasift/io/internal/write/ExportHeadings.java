@@ -25,6 +25,13 @@ public final class ExportHeadings {
                 && text.origin().rows().get(0).header().names().equals(PressArticle.COLUMNS);
     }
 
+    /** Returns whether a record is from an export in HTML, Word or RTF, whose headlines are not in the text. */
+    static boolean hasSeparateTitle(Document document) {
+        return document instanceof Document.Text text
+                && isExported(text)
+                && text.origin().format() != Format.TEXT;
+    }
+
     /** Returns whether an article is from an export in Word's format. */
     public static boolean isFromWord(Document.Text text) {
         return isExported(text)
@@ -54,7 +61,7 @@ public final class ExportHeadings {
 
     /** Returns what precedes a text that is written without cleaning. A text export still has its header. */
     static String aboveOriginal(Document.Text text) {
-        return isExported(text) && text.origin().format() != Format.TEXT
+        return hasSeparateTitle(text)
                 ? heading(text, title(text), text.article().text(), false)
                 : "";
     }

@@ -1,0 +1,147 @@
+package org.parasift.cli.command.cleaning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.cli.Run;
+import org.parasift.io.ArticleIO;
+import org.parasift.io.Documents;
+import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.document.ReadOptions;
+
+/** Tests where {@code classify} writes the headlines of press exports. */
+class ExportTitleColumnTest {
+    private static final Path DOWNLOADS =
+            Run.PROJECT.resolve("docs/examples/downloads").toAbsolutePath();
+    private static final Path FACTIVA = DOWNLOADS.resolve("Factiva.html");
+    private static final String HEADER = "article,index,start,end,label,probability,decision,text";
+    private static final String TITLE = "Border talks resume";
+    private static final String STORY = "Envoys of both governments met in Geneva on Monday to discuss a ceasefire.";
+    private static final String PAGE = "<html><title>A page</title><body><p>" + STORY + "</p></body></html>";
+
+    @TempDir
+    Path root;
+
+    @Test
+    void theTitleIsTheLastColumn() {
+        assertThat(out("classify", FACTIVA))
+                .startsWith(HEADER + ",title\nFactiva.html:1,0,0,107,")
+                .contains(",Sign up for our newsletter.," + TITLE + "\n");
+        assertThat(out("classify", FACTIVA, "--to", "tsv", "--segments", "--keep", "newsletter"))
+                .contains("\ttext\treason\ttitle\n", "\tphrase: newsletter\t" + TITLE + "\n");
+    }
+
+    @Test
+    void textOutputHasTheTitleAfterTheId() {
+        assertThat(out("classify", FACTIVA, "--to", "text")).startsWith("Factiva.html:1  (" + TITLE + ")\n    0  ");
+    }
+
+    @Test
+    void aTitleIsQuotedAndEscaped() throws IOException {
+        Path file = write("a.html", Files.readString(FACTIVA).replace(TITLE, "=1+1, \"they\" say"));
+        assertThat(out("classify", file, "--csv-safe")).contains(",\"'=1+1, \"\"they\"\" say\"\n");
+    }
+
+    @Test
+    void otherInputsGetNoColumn() throws IOException {
+        Path notes = write("notes.rtf", "{\\rtf1 " + STORY + "}");
+        Path records = write("a.jsonl", "{\"title\": \"A record\", \"text\": \"" + STORY + "\"}\n");
+        Path textExport = DOWNLOADS.resolve("ProQuestDocuments.txt");
+        assertThat(out("classify", write("a.html", PAGE), notes, records, textExport))
+                .startsWith(HEADER + "\n")
+                .contains("Ceasefire talks open in Geneva");
+        assertThat(out("classify", write("empty.csv", "id,text\n"))).isEqualTo(HEADER + "\n");
+    }
+
+    @Test
+    void anExportAfterOtherFilesGivesEveryRowTheColumn() throws IOException {
+        write("in/a.html", PAGE);
+        write("in/b.txt", STORY);
+        write("in/c.docx", "PK\3\4word/damaged");
+        try (OutputStream zipped = new GZIPOutputStream(Files.newOutputStream(root.resolve("in/d.html.gz")))) {
+            Files.copy(FACTIVA, zipped);
+        }
+        Run run = Run.in(root, "", "classify", root.resolve("in"), "--to", "tsv");
+        assertThat(run.out()).contains("\tA page\n", STORY + "\t\n", "\tERROR\t", "\t" + TITLE + "\n");
+        assertThat(run.out().lines())
+                .allSatisfy(row -> assertThat(row.split("\t", -1)).hasSize(9));
+        assertThat(run.err()).containsOnlyOnce("c.docx").doesNotContain("lacks the headlines");
+    }
+
+    @Test
+    void aPipedExportHasTheColumn() throws IOException {
+        assertThat(Run.in(root, Files.readString(FACTIVA), "classify", "-").out())
+                .isEqualTo(out("classify", FACTIVA).replace("Factiva.html", "-"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--any-topic, false", "--from=html, true"})
+    void aSilentPipeGetsItsHeaderUnlessItsFormatMayBeAnExport(String option, boolean hasTitles) throws IOException {
+        InputStream slow = new ByteArrayInputStream(Files.readAllBytes(FACTIVA)) {
+            @Override
+            public synchronized int available() {
+                return 0;
+            }
+        };
+        Run run = Run.in(root, slow, "classify", "-", option).succeeded();
+        assertThat(run.out()).startsWith(HEADER + (hasTitles ? ",title\n" : "\n"));
+        assertThat(run.err().contains("lacks the headlines")).isEqualTo(!hasTitles);
+    }
+
+    @Test
+    void theJavaApiWritesTheSameTable() throws IOException {
+        Path first = write("a.txt", STORY);
+        List<String> names = List.of(first.toString(), FACTIVA.toString());
+        assertThat(predictions(names, InputStream.nullInputStream()))
+                .contains(TITLE)
+                .isEqualTo(out("classify", first, FACTIVA));
+        assertThat(predictions(List.of("-"), new ByteArrayInputStream(Files.readAllBytes(FACTIVA))))
+                .contains(TITLE);
+    }
+
+    @Test
+    void aResumedRunKeepsItsColumns() throws IOException {
+        write("in/a.txt", STORY);
+        write("in/blank.txt", "");
+        Files.copy(FACTIVA, root.resolve("in/c.html"));
+        Path table = root.resolve("predictions.csv");
+        String[] classify = {"classify", root.resolve("in").toString(), "-o", table.toString(), "--resume"};
+        Run.interruptAtMessage(root, "blank.txt", classify);
+        assertThat(table).doesNotExist();
+        Run.in(root, "", (Object[]) classify);
+        assertThat(table)
+                .content()
+                .contains(TITLE)
+                .isEqualTo(Run.in(root, "", "classify", root.resolve("in")).out());
+    }
+
+    private static String predictions(List<String> names, InputStream standardInput) throws IOException {
+        StringBuilder table = new StringBuilder();
+        try (Documents documents = Documents.open(names, ReadOptions.DEFAULT, standardInput)) {
+            ArticleIO.writePredictions(documents, ArticleCleaner.builtIn(), PredictionFormat.CSV, table);
+        }
+        return table.toString();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Path file = root.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        return Files.writeString(file, text);
+    }
+
+    private String out(Object... arguments) {
+        return Run.in(root, "", arguments).succeeded().out();
+    }
+}

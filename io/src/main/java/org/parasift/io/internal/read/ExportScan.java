@@ -1,0 +1,63 @@
+package org.parasift.io.internal.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Decompression;
+import org.parasift.train.io.LookAhead;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
+
+/**
+ * Looks ahead for press exports in HTML, Word or RTF, whose headlines are not in their text. It reads only the beginning of
+ * files in other formats, and skips pipes. An unreadable input counts as no export, and fails when its records are read.
+ */
+public final class ExportScan {
+    /** The formats that may have such an export. */
+    public static final Set<Format> FORMATS = Set.of(Format.HTML, Format.MHTML, Format.DOCX);
+
+    private ExportScan() {}
+
+    /** Returns whether any of the named files and folders has such an export. */
+    public static boolean anyIn(List<String> names, ReadOptions options) {
+        return names.stream().anyMatch(name -> anyAmong(files(name, options), options));
+    }
+
+    /** Returns whether any of the files is such an export. */
+    public static boolean anyAmong(Collection<FolderFiles.Entry> files, ReadOptions options) {
+        return files.stream()
+                .filter(file -> !file.name().equals(InputFiles.STANDARD_INPUT))
+                .filter(file -> Files.isRegularFile(Path.of(file.name())))
+                .anyMatch(file -> isExport(file, options));
+    }
+
+    private static List<FolderFiles.Entry> files(String name, ReadOptions options) {
+        if (name.equals(InputFiles.STANDARD_INPUT) || !Files.isDirectory(Path.of(name))) {
+            return List.of(new FolderFiles.Entry(name, ""));
+        }
+        try {
+            return FolderFiles.entries(name, options.format(), new Notices());
+        } catch (IOException | InvalidInputException e) {
+            return List.of();
+        }
+    }
+
+    private static boolean isExport(FolderFiles.Entry file, ReadOptions options) {
+        try (InputStream raw = Files.newInputStream(Path.of(file.name()));
+                InputStream content = Decompression.open(raw, file.name(), options.largestRatio())) {
+            LookAhead in = new LookAhead(content, FormatDetector.HEAD, true);
+            Format format = FormatDetector.detect(in.head(), file.name(), options);
+            return FORMATS.contains(format) && new FileArticles(in, file, format, options).isExport();
+        } catch (IOException | UncheckedIOException | InvalidInputException | MalformedDataException e) {
+            return false;
+        }
+    }
+}
