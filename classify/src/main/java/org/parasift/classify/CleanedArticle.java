@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ExportedHeader.KeptLine;
 import org.parasift.classify.ExportedHeader.KeptLines;
 import org.parasift.classify.ParagraphClassifier.Dropped;
 import org.parasift.classify.Predictions.Entry;
@@ -43,6 +44,16 @@ public final class CleanedArticle {
     private final int removedParagraphs;
 
     private @Nullable List<RemovedSpan> removed;
+
+    /**
+     * A line of an exported article that its text lacks and a keep phrase matches.
+     *
+     * @param text the line
+     * @param verdict its prediction. Its index continues those of the article's paragraphs, and its range is empty, at the
+     *     start or the end of the original text.
+     * @param rule the phrase rule, such as {@code phrase: load date}
+     */
+    public record KeptField(String text, Verdict verdict, String rule) {}
 
     /** A removed range, and the prediction for the paragraph or segment in it. */
     private record Cut(ParagraphCuts.Span span, Entry entry) {}
@@ -119,6 +130,32 @@ public final class CleanedArticle {
      */
     public String textWithKeptFields() {
         return keptFields.around(text());
+    }
+
+    /** {@return the lines that {@link #textWithKeptFields()} adds, in order, with predictions that are computed on each call} */
+    public List<KeptField> keptFields() {
+        List<KeptField> fields = new ArrayList<>();
+        for (KeptLine line : keptFields.above()) {
+            fields.add(keptField(line, verdicts.size() + fields.size(), 0));
+        }
+        for (KeptLine line : keptFields.below()) {
+            fields.add(keptField(
+                    line, verdicts.size() + fields.size(), original.text().length()));
+        }
+        return List.copyOf(fields);
+    }
+
+    private KeptField keptField(KeptLine line, int index, int offset) {
+        Model model = classifier.model();
+        Verdict own = classifier.classifyText(line.text());
+        Verdict placed = new Verdict(
+                new Paragraph(index, index, offset, offset),
+                own.label(),
+                own.probability(),
+                own.decision(),
+                own.probabilities());
+        Verdict kept = line.phrase().override(placed, model.labelRules().dropLabels(model.policy()));
+        return new KeptField(line.text(), kept, line.phrase().reason());
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,12 +87,16 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
         return List.of();
     }
 
-    private List<String> kept(List<String> lines, PhraseRules rules) {
+    private List<KeptLine> kept(List<String> lines, PhraseRules rules) {
         Map<Integer, Phrase> keeper = keeperOfHeadline(lines, rules);
-        return IntStream.range(0, lines.size())
-                .filter(i -> isKept(lines.get(i), rules, keeper.containsKey(i)))
-                .mapToObj(lines::get)
-                .toList();
+        List<KeptLine> kept = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            Phrase phrase = keeper.containsKey(i) ? keeper.get(i) : phraseIn(lines.get(i), rules);
+            if (phrase != null && phrase.keep()) {
+                kept.add(new KeptLine(lines.get(i), phrase));
+            }
+        }
+        return List.copyOf(kept);
     }
 
     private static boolean isKept(String line, PhraseRules rules, boolean byDefault) {
@@ -103,8 +108,11 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
         return rules.winners(List.of(line)).get(0);
     }
 
+    /** A line that the text lacks, and the phrase that keeps it. */
+    record KeptLine(String text, Phrase phrase) {}
+
     /** The lines that phrases add before and after the cleaned text. */
-    record KeptLines(List<String> above, List<String> below) {
+    record KeptLines(List<KeptLine> above, List<KeptLine> below) {
         static final KeptLines NONE = new KeptLines(List.of(), List.of());
 
         boolean isEmpty() {
@@ -122,8 +130,8 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
                     .collect(Collectors.joining("\n"));
         }
 
-        private static String paragraphs(List<String> lines) {
-            return lines.stream().map(line -> line + "\n").collect(Collectors.joining("\n"));
+        private static String paragraphs(List<KeptLine> lines) {
+            return lines.stream().map(line -> line.text + "\n").collect(Collectors.joining("\n"));
         }
     }
 }

@@ -180,6 +180,31 @@ class ExportHeadlineTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"a.rtf", "a.html"})
+    void classifyListsKeptFieldsAfterTheParagraphs(String name) throws IOException {
+        Path file = export(name, article("Talks resume", TALKS, "DIPLOMACY"));
+        List<String> rows = linesOf(out("classify", file, "--keep", "load date", "--keep", "talks resume"));
+        int end = TALKS.length() + 1;
+        assertThat(rows).hasSize(4);
+        assertThat(rows.get(1)).startsWith(name + ":1,0,0," + TALKS.length() + ",");
+        assertThat(rows.get(2))
+                .isEqualTo(name + ":1,1,0,0,on-topic,1.000000,KEEP,Talks resume,phrase: talks resume,Talks resume");
+        assertThat(rows.get(3))
+                .startsWith(name + ":1,2," + end + "," + end + ",on-topic,1.000000,KEEP,")
+                .contains("LOAD-DATE: March 9, 2031", "phrase: load date");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"text, --any-topic", "jsonl, --segments", "json, --details"})
+    void classifyListsAKeptFieldWithItsRuleInOtherFormats(String format, String option) throws IOException {
+        Path file = export("a.rtf");
+        assertThat(out("classify", file, "--to", format, option)).doesNotContain("SOCCER");
+        assertThat(out("classify", file, "--to", format, option, "--keep", "soccer"))
+                .containsOnlyOnce("SUBJECT: SOCCER")
+                .containsOnlyOnce("phrase: soccer");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"txt", "jsonl", "csv"})
     void restoringTakesTheKeptFieldsOutAgain(String suffix) throws IOException {
         Path file = export("a.rtf", EXPORT.replace(TALKS, TALKS + "\n\nSign up for our newsletter"));

@@ -38,7 +38,7 @@ public record DetailedRecords(String dropLabel) {
             Verdict verdict = row.verdict();
             String otherwise = row.rule().isEmpty() ? reasonToKeep(verdict) : row.rule();
             String reason = removalReasons.getOrDefault(verdict.paragraph(), otherwise);
-            rows.add(PredictionRecords.object(document, row, unit, reason)
+            rows.add(PredictionRecords.object(row, unit, reason)
                     .putJson("probabilities", object(verdict.probabilities())));
         }
         return JsonRecords.done(

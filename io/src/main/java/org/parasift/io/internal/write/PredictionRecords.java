@@ -141,7 +141,7 @@ public record PredictionRecords(
                     safe(verdict.label()),
                     Decimals.probability(verdict.probability()),
                     verdict.decision(),
-                    safe(document.article().text(verdict.paragraph())));
+                    safe(row.text()));
             lines.append(row(unit, values, row.rule(), title));
         }
         return lines.toString();
@@ -156,7 +156,7 @@ public record PredictionRecords(
 
     private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {
         List<JsonWriter> rows = unit.rows(result).stream()
-                .map(row -> object(document, row, unit, row.rule()))
+                .map(row -> object(row, unit, row.rule()))
                 .toList();
         JsonWriter ours = start(document).put(unit.field, rows);
         return JsonRecords.done(document, Optional.empty(), JsonRecords.withArticleResult(ours, result));
@@ -172,7 +172,7 @@ public record PredictionRecords(
     }
 
     /** Formats a prediction as JSON, omitting an empty reason. */
-    static JsonWriter object(Document.Text document, Row row, PredictionUnit unit, String reason) {
+    static JsonWriter object(Row row, PredictionUnit unit, String reason) {
         Verdict verdict = row.verdict();
         JsonWriter object = new JsonWriter().put("index", verdict.paragraph().index());
         if (unit == PredictionUnit.SEGMENT) {
@@ -183,8 +183,7 @@ public record PredictionRecords(
                 .put("label", verdict.label())
                 .putJson("probability", Decimals.probability(verdict.probability()))
                 .put("decision", verdict.decision().toString());
-        return (reason.isEmpty() ? object : object.put("reason", reason))
-                .put("text", document.article().text(verdict.paragraph()));
+        return (reason.isEmpty() ? object : object.put("reason", reason)).put("text", row.text());
     }
 
     private String aligned(Document.Text document, List<Row> rows, PredictionUnit unit) {
@@ -214,7 +213,7 @@ public record PredictionRecords(
                     .append(Decimals.probability(verdict.probability()))
                     .append("  ")
                     .append(reason.isEmpty() ? "" : "[" + reason + "] ")
-                    .append(document.article().text(verdict.paragraph()).replaceAll("\\s+", " "))
+                    .append(row.text().replaceAll("\\s+", " "))
                     .append('\n');
         }
         return lines.append('\n').toString();

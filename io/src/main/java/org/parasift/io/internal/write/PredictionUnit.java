@@ -25,15 +25,17 @@ public enum PredictionUnit {
      * @param segment the zero-based position within its paragraph
      * @param rule the phrase rule that decided it, or an empty string
      */
-    record Row(Verdict verdict, int segment, String rule) {}
+    record Row(String text, Verdict verdict, int segment, String rule) {}
 
     PredictionUnit(String field) {
         this.field = field;
     }
 
-    /** Returns the rows of an article in text order. */
+    /** Returns the rows of an article in text order, followed by the fields of an export that phrases keep. */
     List<Row> rows(CleanedArticle result) {
-        return this == PARAGRAPH ? paragraphs(result) : segments(result);
+        List<Row> rows = new ArrayList<>(this == PARAGRAPH ? paragraphs(result) : segments(result));
+        result.keptFields().forEach(field -> rows.add(new Row(field.text(), field.verdict(), 0, field.rule())));
+        return rows;
     }
 
     /** Returns the reason for each removal, by the position of the paragraph or segment. */
@@ -45,7 +47,10 @@ public enum PredictionUnit {
     private static List<Row> paragraphs(CleanedArticle result) {
         return result.verdicts().stream()
                 .map(verdict -> new Row(
-                        verdict, 0, result.rule(verdict.paragraph().index()).orElse("")))
+                        result.original().text(verdict.paragraph()),
+                        verdict,
+                        0,
+                        result.rule(verdict.paragraph().index()).orElse("")))
                 .toList();
     }
 
@@ -57,7 +62,9 @@ public enum PredictionUnit {
             int paragraph = verdict.paragraph().index();
             segment = paragraph == previous ? segment + 1 : 0;
             previous = paragraph;
-            rows.add(new Row(verdict, segment, result.segmentRule(rows.size()).orElse("")));
+            String text = result.original().text(verdict.paragraph());
+            rows.add(new Row(
+                    text, verdict, segment, result.segmentRule(rows.size()).orElse("")));
         }
         return rows;
     }
