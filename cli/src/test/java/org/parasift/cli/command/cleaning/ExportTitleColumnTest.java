@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.Run;
 import org.parasift.io.ArticleIO;
@@ -78,6 +79,14 @@ class ExportTitleColumnTest {
         assertThat(run.out().lines())
                 .allSatisfy(row -> assertThat(row.split("\t", -1)).hasSize(9));
         assertThat(run.err()).containsOnlyOnce("c.docx").doesNotContain("lacks the headlines");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "windows-1252"})
+    void aLaterExportIsFoundInAnotherCharset(String charset) throws IOException {
+        Path file =
+                Files.write(root.resolve("b.html"), Files.readString(FACTIVA).getBytes(charset));
+        assertThat(out("classify", write("a.txt", STORY), file)).contains("," + TITLE + "\n");
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.jsoup.select.Elements;
 
 /** Reads Europresse's HTML. An article is an {@code <article>} with a header and a footer, or a table cell in older files. */
 final class EuropresseHtml {
-    private static final String SOURCE = "DocPublicationName";
+    static final String SOURCE = "DocPublicationName";
     private static final List<String> TITLES = List.of(".titreArticleVisu", ".titreArticle", ".grandTitre");
 
     /** The paragraphs in the title's block, such as a kicker, and those below it. */

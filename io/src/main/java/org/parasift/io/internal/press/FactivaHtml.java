@@ -15,7 +15,7 @@ import org.jsoup.select.Elements;
  * either a header and paragraphs, or a table with one row per field if it was saved with its indexing.
  */
 final class FactivaHtml {
-    private static final String PARAGRAPH = "articleParagraph";
+    static final String PARAGRAPH = "articleParagraph";
     private static final String ARTICLE = "div.article[class~=\\b[a-zA-Z-]{2,5}Article\\b]";
     private static final String HEADLINE = "#hd, [class~=\\b[a-zA-Z-]{2,5}Headline\\b]";
 

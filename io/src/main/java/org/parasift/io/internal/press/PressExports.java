@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.io.internal.binary.WordParagraph;
@@ -34,13 +35,19 @@ public final class PressExports {
     private static final List<String> HTML_WORDS =
             List.of("DocID_MSTAR_", "ProQuest document ID", "End of Document", " DOCUMENTS<", "Load-Date:");
 
-    private static final Pattern HTML_ACCESSION = Pattern.compile("ument " + ExportMarkers.ACCESSION_NUMBER);
+    /** The end of the word for a document in several languages. */
+    private static final String BEFORE_ACCESSION = "ument ";
+
+    private static final Pattern HTML_ACCESSION = Pattern.compile(BEFORE_ACCESSION + ExportMarkers.ACCESSION_NUMBER);
     private static final Pattern PROQUEST_ANCHOR = Pattern.compile("<a\\s++name=[\"']?DocID_MSTAR_[^<>]*+>");
 
     private PressExports() {}
 
     /** Returns the articles of a page. A page without the markers of a database is not parsed. */
     public static List<PressArticle> inHtml(String html, Consumer<String> warnings) {
+        if (!mayBeInHtml(html)) {
+            return List.of();
+        }
         for (BiFunction<String, Consumer<String>, List<PressArticle>> layout : HTML_LAYOUTS) {
             List<String> outside = new ArrayList<>();
             List<PressArticle> articles = layout.apply(html, outside::add);
@@ -53,9 +60,25 @@ public final class PressExports {
             warnings.accept(NOT_SPLIT);
             return List.of();
         }
-        boolean hasMarker = HTML_WORDS.stream().anyMatch(html::contains)
-                || HTML_ACCESSION.matcher(html).find();
-        return hasMarker ? inLinesOfPage(html, warnings) : List.of();
+        return hasMarkerLine(html) ? inLinesOfPage(html, warnings) : List.of();
+    }
+
+    /** Returns whether a page has a marker of any database. Markers are ASCII, so the page's exact charset does not matter. */
+    public static boolean mayBeInHtml(String html) {
+        return html.contains(FactivaHtml.PARAGRAPH)
+                || html.contains(EuropresseHtml.SOURCE)
+                || NexisHtml.hasMarker(html)
+                || hasMarkerLine(html);
+    }
+
+    private static boolean hasMarkerLine(String html) {
+        Matcher accession = HTML_ACCESSION.matcher(html);
+        for (int at = html.indexOf(BEFORE_ACCESSION); at >= 0; at = html.indexOf(BEFORE_ACCESSION, at + 1)) {
+            if (accession.region(at, html.length()).lookingAt()) {
+                return true;
+            }
+        }
+        return HTML_WORDS.stream().anyMatch(html::contains);
     }
 
     /** ProQuest's HTML has the lines of its text export, and an anchor where that has a rule. */

@@ -116,8 +116,12 @@ final class FileArticles extends DocumentReader {
     }
 
     private void readHtml(byte[] bytes) {
-        String html = markup(bytes);
         String ascii = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("^\u00EF\u00BB\u00BF", "");
+        // UTF-16 has zero bytes, and shows its markers only after decoding.
+        if (skipsPages && ascii.indexOf('\0') < 0 && !PressExports.mayBeInHtml(ascii)) {
+            return;
+        }
+        String html = markup(bytes);
         boolean single = options.whole() || EmbeddedHtml.roots(ascii).size() == 1;
         List<String> pages = single ? List.of(html) : EmbeddedHtml.roots(html);
         for (int i = 0; i < pages.size(); i++) {
