@@ -18,6 +18,8 @@ import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.JoinedTexts;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictionRecords;
+import org.parasift.io.internal.write.PredictionUnit;
+import org.parasift.io.internal.write.TitledPredictions;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.Notices;
@@ -162,18 +164,18 @@ public final class ArticleIO {
      */
     public static void writePredictions(
             Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
-        boolean titles = PredictionRecords.isTable(format) && documents.hasExportAhead();
-        PredictionRecords records = new PredictionRecords(format, false, titles, false, false);
+        boolean titles = TitledPredictions.isTable(format) && documents.hasExportAhead();
+        TitledPredictions records = new TitledPredictions(new PredictionRecords(format, false, false, false), titles);
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
         records = documents.peek().map(records::startingWith).orElse(records);
-        out.append(records.header());
+        out.append(records.header(PredictionUnit.PARAGRAPH));
         while (documents.hasNext()) {
             Document document = documents.next();
             records.warnIfTitleIsOmitted(document, documents.notices());
             out.append(array.next(
                     document instanceof Document.Text text
-                            ? records.of(text, text.clean(cleaner))
-                            : records.of((Document.Failed) document)));
+                            ? records.of(text, text.clean(cleaner), PredictionUnit.PARAGRAPH)
+                            : records.of((Document.Failed) document, PredictionUnit.PARAGRAPH)));
         }
         out.append(array.end());
     }

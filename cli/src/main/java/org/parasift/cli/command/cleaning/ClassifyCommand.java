@@ -29,6 +29,7 @@ import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.PredictionUnit;
 import org.parasift.io.internal.write.Rescue;
+import org.parasift.io.internal.write.TitledPredictions;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -93,7 +94,7 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         load();
         String flags = (details ? " details" : "") + (csvSafe ? " safe" : "") + (segments ? " segments" : "");
-        boolean titles = PredictionRecords.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
+        boolean titles = TitledPredictions.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
         withOutputFiles(
                 List.of(),
                 () -> "classify " + to + flags + (titles ? " titles " : " ") + settings(),
@@ -110,8 +111,8 @@ public final class ClassifyCommand extends ArticleCommand {
             return;
         }
         PredictionRecords records =
-                new PredictionRecords(to, hasPhrases(), titles, csvSafe, files == null && console.isColoured());
-        PredictionSink sink = new PredictionSink(out, files, records, unit(), splitRows);
+                new PredictionRecords(to, hasPhrases(), csvSafe, files == null && console.isColoured());
+        PredictionSink sink = new PredictionSink(out, files, new TitledPredictions(records, titles), unit(), splitRows);
         if (files == null && mayAwaitHeader()) {
             sink.begin();
         }
@@ -128,7 +129,7 @@ public final class ClassifyCommand extends ArticleCommand {
 
     /** Returns whether a client may want to read the header before it sends its first record. */
     private boolean mayAwaitHeader() {
-        return PredictionRecords.isTable(to)
+        return TitledPredictions.isTable(to)
                 && input.names().get(0).equals(Documents.STANDARD_INPUT)
                 && input.readOptions()
                         .format()
@@ -174,7 +175,7 @@ public final class ClassifyCommand extends ArticleCommand {
                 .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
     }
 
-    private String record(PredictionRecords records, Document document) {
+    private String record(TitledPredictions records, Document document) {
         if (!(document instanceof Document.Text text)) {
             return records.of((Document.Failed) document, unit());
         }
@@ -192,7 +193,7 @@ public final class ClassifyCommand extends ArticleCommand {
 
     /** Text and JSON output show a doubtful topic, but a table has no column for it. */
     private void tellDoubtfulTopics() {
-        if (doubtfulTopics.sum() > 0 && PredictionRecords.isTable(to)) {
+        if (doubtfulTopics.sum() > 0 && TitledPredictions.isTable(to)) {
             console.say("review    " + Figures.count(doubtfulTopics.sum(), "article")
                     + " may be off-topic, so even on-topic paragraphs are marked REVIEW (--to text shows which)");
         }

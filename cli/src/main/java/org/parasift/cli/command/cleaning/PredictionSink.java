@@ -9,8 +9,8 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.JsonArray;
-import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.PredictionUnit;
+import org.parasift.io.internal.write.TitledPredictions;
 import org.parasift.train.io.Notices;
 
 /**
@@ -27,13 +27,13 @@ final class PredictionSink implements DocumentRun.Sink<String> {
     private boolean begun;
 
     /** Changes only before the first record reaches a worker thread. */
-    private volatile PredictionRecords records;
+    private volatile TitledPredictions records;
 
     /** Creates a sink; {@code files} is null if the output is not a file. */
     PredictionSink(
             RecordOutput out,
             @Nullable OutputFiles files,
-            PredictionRecords records,
+            TitledPredictions records,
             PredictionUnit unit,
             SplitRows splitRows) {
         this.out = out;
@@ -45,7 +45,7 @@ final class PredictionSink implements DocumentRun.Sink<String> {
     }
 
     /** Returns the formatter that fits the header. Thread-safe. */
-    PredictionRecords records() {
+    TitledPredictions records() {
         return records;
     }
 

@@ -36,7 +36,7 @@ record RecordCleaner(
         boolean logsRemoved,
         @Nullable DuplicateMarks duplicates) {
     private static final PredictionRecords PREDICTIONS =
-            new PredictionRecords(PredictionFormat.JSONL, false, false, false, false);
+            new PredictionRecords(PredictionFormat.JSONL, false, false, false);
 
     /** Cleans a record. The file is its name in an output folder, or an empty string. */
     CleanedRecord clean(CleanedRecords records, Document document, String file) {

@@ -1,6 +1,5 @@
 package org.parasift.io.internal.write;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,47 +12,18 @@ import org.parasift.io.document.Layout;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.PredictionUnit.Row;
 import org.parasift.train.io.JsonWriter;
-import org.parasift.train.io.Notices;
 
 /**
  * Formats the predictions for paragraphs or segments. Immutable.
  *
  * @param format the output format
  * @param reasons whether CSV has a column for the phrase rule that applied
- * @param titles whether CSV has a column for the title of the article
  * @param csvSafe whether to escape values that a spreadsheet would evaluate
  * @param coloured whether text output uses terminal colours
  */
-public record PredictionRecords(
-        PredictionFormat format, boolean reasons, boolean titles, boolean csvSafe, boolean coloured) {
+public record PredictionRecords(PredictionFormat format, boolean reasons, boolean csvSafe, boolean coloured) {
     /** Replaces the label or decision of a record that cannot be read. */
     public static final String ERROR = "ERROR";
-
-    private static final int SEGMENT_COLUMN = 2;
-
-    private static final String NO_TITLE_COLUMN =
-            "the table lacks the headlines of a press export that arrived after its header was written; pass the export as a file, or write JSON Lines";
-
-    /** Returns whether a format has a header and columns. */
-    public static boolean isTable(PredictionFormat format) {
-        return format == PredictionFormat.CSV || format == PredictionFormat.TSV;
-    }
-
-    /** Returns a formatter that has the title column if the first record of the output needs it. */
-    public PredictionRecords startingWith(Document first) {
-        return omitsTitle(first) ? new PredictionRecords(format, reasons, true, csvSafe, coloured) : this;
-    }
-
-    /** Adds a warning if a record has a headline for which the table has no column. */
-    public void warnIfTitleIsOmitted(Document document, Notices notices) {
-        if (omitsTitle(document)) {
-            notices.add(NO_TITLE_COLUMN, document.id());
-        }
-    }
-
-    private boolean omitsTitle(Document document) {
-        return isTable(format) && !titles && ExportHeadings.hasSeparateTitle(document);
-    }
 
     /** Returns the header line for paragraphs. */
     public String header() {
@@ -62,14 +32,7 @@ public record PredictionRecords(
 
     /** Returns the header line, or an empty string if the format has none. */
     public String header(PredictionUnit unit) {
-        if (!isTable(format)) {
-            return "";
-        }
-        return row(
-                unit,
-                List.of("article", "index", "segment", "start", "end", "label", "probability", "decision", "text"),
-                "reason",
-                "title");
+        return TitledPredictions.isTable(format) ? table().header(unit) : "";
     }
 
     /** Formats the predictions for an article's paragraphs. */
@@ -80,7 +43,7 @@ public record PredictionRecords(
     /** Formats the predictions for an article. */
     public String of(Document.Text text, CleanedArticle result, PredictionUnit unit) {
         return switch (format) {
-            case CSV, TSV -> csv(text, result, unit);
+            case CSV, TSV -> table().rows(text, result, unit);
             case JSONL, JSON -> json(text, result, unit);
             case TEXT -> aligned(text, unit.rows(result), unit);
             case LABELS -> labels(unit.rows(result));
@@ -95,63 +58,15 @@ public record PredictionRecords(
     /** Formats a record that could not be read. */
     public String of(Document.Failed failure, PredictionUnit unit) {
         return switch (format) {
-            case CSV, TSV ->
-                row(unit, List.of(safe(failure.id()), "", "", "", "", "", "", ERROR, safe(failure.reason())), "", "");
+            case CSV, TSV -> table().row(failure, unit);
             case JSONL, JSON -> JsonRecords.failed(failure.id(), failure.reason());
             case TEXT -> failure.id() + "\n       ERROR   " + failure.reason() + "\n\n";
             case LABELS -> ERROR + "\n";
         };
     }
 
-    /** Formats a line from the values of all columns. It leaves out the segment, reason and title unless they are wanted. */
-    private String row(PredictionUnit unit, List<?> prediction, String reason, String title) {
-        List<Object> values = new ArrayList<>(prediction);
-        if (unit == PredictionUnit.PARAGRAPH) {
-            values.remove(SEGMENT_COLUMN);
-        }
-        String line = line(values);
-        line = reasons ? extended(line, reason) : line;
-        return titles ? extended(line, title) : line;
-    }
-
-    private String extended(String line, String value) {
-        String separator = format == PredictionFormat.TSV ? "\t" : ",";
-        return line.substring(0, line.length() - 1) + separator + line(List.of(value));
-    }
-
-    private String line(List<?> values) {
-        return format == PredictionFormat.TSV
-                ? values.stream()
-                        .map(value -> CleanedTable.quote(value.toString(), '\t'))
-                        .collect(Collectors.joining("\t", "", "\n"))
-                : Csv.line(values.toArray());
-    }
-
-    private String csv(Document.Text document, CleanedArticle result, PredictionUnit unit) {
-        StringBuilder lines = new StringBuilder();
-        String title = titles ? safe(title(document)) : "";
-        for (Row row : unit.rows(result)) {
-            Verdict verdict = row.verdict();
-            List<?> values = List.of(
-                    safe(document.id()),
-                    verdict.paragraph().index(),
-                    row.segment(),
-                    verdict.paragraph().start(),
-                    verdict.paragraph().end(),
-                    safe(verdict.label()),
-                    Decimals.probability(verdict.probability()),
-                    verdict.decision(),
-                    safe(row.text()));
-            lines.append(row(unit, values, row.rule(), title));
-        }
-        return lines.toString();
-    }
-
-    private static String title(Document.Text document) {
-        String field = document.title();
-        return field.isEmpty()
-                ? document.origin().page().map(page -> page.metadata().title()).orElse("")
-                : field;
+    private PredictionTable table() {
+        return new PredictionTable(this, false);
     }
 
     private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {
@@ -246,9 +161,5 @@ public record PredictionRecords(
             case DROP -> "31";
         };
         return "\u001B[" + colour + "m" + decision + "\u001B[0m";
-    }
-
-    private String safe(String value) {
-        return csvSafe ? Csv.safe(value) : value;
     }
 }

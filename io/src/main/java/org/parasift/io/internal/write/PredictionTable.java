@@ -1,0 +1,87 @@
+package org.parasift.io.internal.write;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Verdict;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.write.PredictionUnit.Row;
+
+/**
+ * Formats predictions as CSV or TSV. Immutable.
+ *
+ * @param settings the format, and whether to write reasons and escape formulas
+ * @param titles whether there is a last column for the title of the article
+ */
+record PredictionTable(PredictionRecords settings, boolean titles) {
+    private static final List<String> COLUMNS =
+            List.of("article", "index", "segment", "start", "end", "label", "probability", "decision", "text");
+    private static final int SEGMENT_COLUMN = COLUMNS.indexOf("segment");
+
+    String header(PredictionUnit unit) {
+        return row(unit, COLUMNS, "reason", "title");
+    }
+
+    String rows(Document.Text document, CleanedArticle result, PredictionUnit unit) {
+        StringBuilder lines = new StringBuilder();
+        String title = titles ? safe(title(document)) : "";
+        for (Row row : unit.rows(result)) {
+            Verdict verdict = row.verdict();
+            List<?> values = List.of(
+                    safe(document.id()),
+                    verdict.paragraph().index(),
+                    row.segment(),
+                    verdict.paragraph().start(),
+                    verdict.paragraph().end(),
+                    safe(verdict.label()),
+                    Decimals.probability(verdict.probability()),
+                    verdict.decision(),
+                    safe(row.text()));
+            lines.append(row(unit, values, row.rule(), title));
+        }
+        return lines.toString();
+    }
+
+    String row(Document.Failed failure, PredictionUnit unit) {
+        List<String> values =
+                List.of(safe(failure.id()), "", "", "", "", "", "", PredictionRecords.ERROR, safe(failure.reason()));
+        return row(unit, values, "", "");
+    }
+
+    /** Formats a line from the values of all columns. It leaves out the segment, reason and title unless they are wanted. */
+    private String row(PredictionUnit unit, List<?> prediction, String reason, String title) {
+        List<Object> values = new ArrayList<>(prediction);
+        if (unit == PredictionUnit.PARAGRAPH) {
+            values.remove(SEGMENT_COLUMN);
+        }
+        String line = line(values);
+        line = settings.reasons() ? extended(line, reason) : line;
+        return titles ? extended(line, title) : line;
+    }
+
+    private static String title(Document.Text document) {
+        String field = document.title();
+        return field.isEmpty()
+                ? document.origin().page().map(page -> page.metadata().title()).orElse("")
+                : field;
+    }
+
+    private String extended(String line, String value) {
+        String separator = settings.format() == PredictionFormat.TSV ? "\t" : ",";
+        return line.substring(0, line.length() - 1) + separator + line(List.of(value));
+    }
+
+    private String line(List<?> values) {
+        return settings.format() == PredictionFormat.TSV
+                ? values.stream()
+                        .map(value -> CleanedTable.quote(value.toString(), '\t'))
+                        .collect(Collectors.joining("\t", "", "\n"))
+                : Csv.line(values.toArray());
+    }
+
+    private String safe(String value) {
+        return settings.csvSafe() ? Csv.safe(value) : value;
+    }
+}
