@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.ExportedHeader.KeptLine;
 import org.parasift.classify.ExportedHeader.KeptLines;
 import org.parasift.classify.ParagraphClassifier.Dropped;
 import org.parasift.classify.Predictions.Entry;
@@ -46,14 +45,14 @@ public final class CleanedArticle {
     private @Nullable List<RemovedSpan> removed;
 
     /**
-     * A line of an exported article that its text lacks and a keep phrase matches.
+     * A line of an exported article that its text lacks.
      *
      * @param text the line
-     * @param verdict its prediction. Its index continues those of the article's paragraphs, and its range is empty, at the
-     *     start or the end of the original text.
-     * @param rule the phrase rule, such as {@code phrase: load date}
+     * @param verdict its prediction. The index continues those of the article's paragraphs. The range is empty, and lies
+     *     at the start or the end of the original text.
+     * @param rule the rule that decided it, such as {@code phrase: load date} or {@code headline of a press export}
      */
-    public record KeptField(String text, Verdict verdict, String rule) {}
+    public record ExportedLine(String text, Verdict verdict, String rule) {}
 
     /** A removed range, and the prediction for the paragraph or segment in it. */
     private record Cut(ParagraphCuts.Span span, Entry entry) {}
@@ -130,32 +129,6 @@ public final class CleanedArticle {
      */
     public String textWithKeptFields() {
         return keptFields.around(text());
-    }
-
-    /** {@return the lines that {@link #textWithKeptFields()} adds, in order, with predictions that are computed on each call} */
-    public List<KeptField> keptFields() {
-        List<KeptField> fields = new ArrayList<>();
-        for (KeptLine line : keptFields.above()) {
-            fields.add(keptField(line, verdicts.size() + fields.size(), 0));
-        }
-        for (KeptLine line : keptFields.below()) {
-            fields.add(keptField(
-                    line, verdicts.size() + fields.size(), original.text().length()));
-        }
-        return List.copyOf(fields);
-    }
-
-    private KeptField keptField(KeptLine line, int index, int offset) {
-        Model model = classifier.model();
-        Verdict own = classifier.classifyText(line.text());
-        Verdict placed = new Verdict(
-                new Paragraph(index, index, offset, offset),
-                own.label(),
-                own.probability(),
-                own.decision(),
-                own.probabilities());
-        Verdict kept = line.phrase().override(placed, model.labelRules().dropLabels(model.policy()));
-        return new KeptField(line.text(), kept, line.phrase().reason());
     }
 
     /**
@@ -254,6 +227,16 @@ public final class CleanedArticle {
      */
     public Optional<String> exportedTitle() {
         return classifier.exportedHeader(original).titleAfter(rules, !isDroppedByTopicFilter());
+    }
+
+    /**
+     * Classifies the lines of the {@linkplain #exportedTitle() headline} that are not paragraphs of the text, and the
+     * {@linkplain #textWithKeptFields() kept fields}. The result is computed on each call.
+     *
+     * @return the kept fields above the text, the rest of the headline, and the kept fields below the text
+     */
+    public List<ExportedLine> exportedLines() {
+        return new ExportedLines(original, classifier, rules).collect(keptFields, !isDroppedByTopicFilter());
     }
 
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */

@@ -38,8 +38,7 @@ final class PhraseRules {
 
         /** Overrides a prediction. The result has probability 1 and any label that fits its decision. */
         Verdict override(Verdict old, List<String> dropLabels) {
-            Decision decision = keep ? Decision.KEEP : Decision.DROP;
-            return new Verdict(old.paragraph(), label(old, dropLabels, keep), 1, decision, old.probabilities());
+            return decide(old, dropLabels, keep);
         }
     }
 
@@ -141,6 +140,12 @@ final class PhraseRules {
             }
         }
         return true;
+    }
+
+    /** Replaces a prediction with a rule's decision. */
+    static Verdict decide(Verdict old, List<String> dropLabels, boolean keep) {
+        Decision decision = keep ? Decision.KEEP : Decision.DROP;
+        return new Verdict(old.paragraph(), label(old, dropLabels, keep), 1, decision, old.probabilities());
     }
 
     private static String label(Verdict old, List<String> dropLabels, boolean keep) {

@@ -154,7 +154,9 @@ public final class ArticleIO {
     }
 
     /**
-     * Writes a prediction for every paragraph as {@code parasift classify} does.
+     * Writes a prediction for every paragraph as {@code parasift classify} does. For CSV and TSV, it first looks into
+     * the local files that have not been opened yet, and adds the column {@code title} if one is a press export in HTML,
+     * Word or RTF. Without that column, the headline of such an export follows its paragraphs.
      *
      * @param documents the records, which are consumed but not closed
      * @param cleaner supplies the model and the phrase rules
@@ -164,14 +166,13 @@ public final class ArticleIO {
      */
     public static void writePredictions(
             Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
-        boolean titles = TitledPredictions.isTable(format) && documents.hasExportAhead();
-        TitledPredictions records = new TitledPredictions(new PredictionRecords(format, false, false, false), titles);
+        boolean hasExport = TitledPredictions.isTable(format) && documents.hasExportAhead();
+        TitledPredictions records =
+                new TitledPredictions(new PredictionRecords(format, false, false, false), hasExport);
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
-        records = documents.peek().map(records::startingWith).orElse(records);
         out.append(records.header(PredictionUnit.PARAGRAPH));
         while (documents.hasNext()) {
             Document document = documents.next();
-            records.warnIfTitleIsOmitted(document, documents.notices());
             out.append(array.next(
                     document instanceof Document.Text text
                             ? records.of(text, text.clean(cleaner), PredictionUnit.PARAGRAPH)

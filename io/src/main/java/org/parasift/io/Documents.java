@@ -156,11 +156,6 @@ public final class Documents implements Iterator<Document>, Closeable {
         return next;
     }
 
-    /** Returns the next record without consuming it. */
-    Optional<Document> peek() {
-        return hasNext() ? Optional.ofNullable(ahead) : Optional.empty();
-    }
-
     /** Returns the next record, opening the next file if necessary, or null at the end of a file. */
     private @Nullable Document advance() {
         try {

@@ -20,11 +20,10 @@ import org.parasift.cli.internal.run.LineRun;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.read.ExportScan;
-import org.parasift.io.internal.read.Pipe;
+import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.PredictionUnit;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Option;
 /** Writes a prediction for every paragraph. */
 @Command(name = "classify", header = "Writes a prediction for every paragraph.", footer = """
 
-                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. Phrase rules add the column reason, and press exports in HTML, Word or RTF the column title. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
+                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. Phrase rules add the column reason, and press exports in HTML, Word or RTF files the column title. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
 
                 For one prediction per row instead of one per paragraph, use 'predict'.
 
@@ -94,15 +93,19 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         load();
         String flags = (details ? " details" : "") + (csvSafe ? " safe" : "") + (segments ? " segments" : "");
-        boolean titles = TitledPredictions.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
-        withOutputFiles(
-                List.of(),
-                () -> "classify " + to + flags + (titles ? " titles " : " ") + settings(),
-                files -> classify(files, titles));
+        boolean hasExport = TitledPredictions.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
+        String form = to + flags + (hasExport ? " titles" : "");
+        withOutputFiles(List.of(), () -> "classify " + form + " " + settings(), files -> classify(files, hasExport));
     }
 
-    private void classify(@Nullable OutputFiles files, boolean titles) throws IOException {
+    private void classify(@Nullable OutputFiles files, boolean hasExport) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
+        boolean coloured = files == null && console.isColoured();
+        TitledPredictions records =
+                new TitledPredictions(new PredictionRecords(to, hasPhrases(), csvSafe, coloured), hasExport);
+        if (files == null || files.records() == 0) {
+            out.write(records.header(unit()));
+        }
         boolean modelOnly = !hasPhrases()
                 && rescue.isEmpty()
                 && classifier.model().templates().isEmpty();
@@ -110,14 +113,13 @@ public final class ClassifyCommand extends ArticleCommand {
             exitCode = new LineRun(console, input, classifier).run(out, files);
             return;
         }
-        PredictionRecords records =
-                new PredictionRecords(to, hasPhrases(), csvSafe, files == null && console.isColoured());
-        PredictionSink sink = new PredictionSink(out, files, new TitledPredictions(records, titles), unit(), splitRows);
-        if (files == null && mayAwaitHeader()) {
-            sink.begin();
-        }
         DocumentRun run = newRun(files, files == null);
-        exitCode = run.run(document -> record(sink.records(), document), sink);
+        JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
+        exitCode = run.run(document -> record(records, document), (document, record) -> {
+            splitRows.add(document);
+            out.write(array.next(record));
+        });
+        out.write(array.end());
         out.flush();
         run.sum();
         coverage.warn(console);
@@ -125,17 +127,6 @@ public final class ClassifyCommand extends ArticleCommand {
         outcomes.tellLanguages(console);
         outcomes.tellUnchecked(console, classifier.model());
         splitRows.warn(console, classifier.model().labels());
-    }
-
-    /** Returns whether a client may want to read the header before it sends its first record. */
-    private boolean mayAwaitHeader() {
-        return TitledPredictions.isTable(to)
-                && input.names().get(0).equals(Documents.STANDARD_INPUT)
-                && input.readOptions()
-                        .format()
-                        .filter(ExportScan.FORMATS::contains)
-                        .isEmpty()
-                && Pipe.isStalled(input.standardInput(console));
     }
 
     /** Writes the labels of each paragraph. The other formats have room for only one label and its decision. */

@@ -37,9 +37,6 @@ public final class DocumentRun {
     public interface Sink<R> {
         void write(Document document, R record) throws IOException;
 
-        /** Receives every record in order, before it is processed or skipped. */
-        default void read(Document document) throws IOException {}
-
         /** Receives an article that was read but could not be processed, before its failure is written. */
         default void failed(Document.Text text) throws IOException {}
 
@@ -135,7 +132,6 @@ public final class DocumentRun {
             skip(documents, sink);
             while (documents.hasNext()) {
                 Document document = documents.next();
-                sink.read(document);
                 tasks.submit(Math.max(size(document), workload.minSize()), () -> done(document, work));
             }
             tasks.finish();
@@ -205,7 +201,6 @@ public final class DocumentRun {
         boolean aligned = expected.isEmpty();
         for (long i = 0; i < files.records() && documents.hasNext(); i++) {
             Document document = documents.next();
-            sink.read(document);
             count(document);
             hasExport |= ExportHeadings.isExported(document);
             aligned |= landmark.equals(expected);

@@ -204,6 +204,18 @@ class ExportHeadlineTest {
                 .containsOnlyOnce("phrase: soccer");
     }
 
+    @Test
+    void classifyListsEachLineOfAPipedHeadlineOnce() {
+        String labelled = rtf(EXPORT.replace("Talks resume", "HEADLINE: Talks resume\nTruce holds"));
+        assertThat(Run.in(root, labelled, "classify", "-", "--keep", "truce holds")
+                        .out())
+                .containsOnlyOnce("Talks resume")
+                .containsOnlyOnce("Truce holds")
+                .contains("DROP,Rovers win,headline of a press export");
+        assertThat(Run.in(root, rtf(EXPORT.replace(TALKS, "")), "classify", "-").out())
+                .containsOnlyOnce("Talks resume");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"txt", "jsonl", "csv"})
     void restoringTakesTheKeptFieldsOutAgain(String suffix) throws IOException {

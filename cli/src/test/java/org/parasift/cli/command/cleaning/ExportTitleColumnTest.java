@@ -90,23 +90,31 @@ class ExportTitleColumnTest {
     }
 
     @Test
-    void aPipedExportHasTheColumn() throws IOException {
-        assertThat(Run.in(root, Files.readString(FACTIVA), "classify", "-").out())
-                .isEqualTo(out("classify", FACTIVA).replace("Factiva.html", "-"));
+    void theHeadlineOfAPipedExportFollowsItsParagraphs() throws IOException {
+        Run run = Run.in(root, Files.readString(FACTIVA), "classify", "-").succeeded();
+        assertThat(run.out())
+                .startsWith(HEADER + "\n-:1,0,0,107,")
+                .contains("newsletter.\n-:1,4,0,0,on-topic,1.000000,KEEP," + TITLE + "\n-:2,0,")
+                .contains("-:3,2,0,0,spam,1.000000,DROP,Choir to open");
+    }
+
+    @Test
+    void aPipedExportUsesTheColumnThatAFileAdds() throws IOException {
+        Run run = Run.in(root, Files.readString(FACTIVA), "classify", "-", FACTIVA)
+                .succeeded();
+        assertThat(run.out()).startsWith(HEADER + ",title\n");
+        assertThat(run.out().lines().filter(row -> row.startsWith("-:1,")))
+                .hasSize(4)
+                .allMatch(row -> row.endsWith(TITLE));
     }
 
     @ParameterizedTest
-    @CsvSource({"--any-topic, false", "--from=html, true"})
-    void aSilentPipeGetsItsHeaderUnlessItsFormatMayBeAnExport(String option, boolean hasTitles) throws IOException {
-        InputStream slow = new ByteArrayInputStream(Files.readAllBytes(FACTIVA)) {
-            @Override
-            public synchronized int available() {
-                return 0;
-            }
-        };
-        Run run = Run.in(root, slow, "classify", "-", option).succeeded();
-        assertThat(run.out()).startsWith(HEADER + (hasTitles ? ",title\n" : "\n"));
-        assertThat(run.err().contains("lacks the headlines")).isEqualTo(!hasTitles);
+    @CsvSource({"--keep, 'on-topic,1.000000,KEEP'", "--drop, 'spam,1.000000,DROP'"})
+    void aHeadlineThatAPhraseMatchesGetsARow(String option, String prediction) {
+        assertThat(out("classify", FACTIVA, option, TITLE))
+                .contains("\nFactiva.html:1,4,0,0," + String.join(",", prediction, TITLE, "phrase: " + TITLE, TITLE));
+        assertThat(out("classify", FACTIVA, option, TITLE, "--to", "labels"))
+                .isEqualTo(out("classify", FACTIVA, "--to", "labels"));
     }
 
     @Test

@@ -27,7 +27,7 @@ public final class PressExports {
     private static final String OUTSIDE =
             "text outside the articles of a press export was not read; to include it, save it as a separate file";
 
-    /** Each layout passes on the text that is in none of its articles. */
+    /** Each layout passes on the text that is in none of its articles. Its marker must be in {@link #mayBeInHtml}. */
     private static final List<BiFunction<String, Consumer<String>, List<PressArticle>>> HTML_LAYOUTS =
             List.of(FactivaHtml::articles, NexisHtml::articles, EuropresseHtml::articles);
 

@@ -21,8 +21,7 @@ import org.parasift.train.io.Notices;
  * files in other formats, and skips pipes. An unreadable input counts as no export, and fails when its records are read.
  */
 public final class ExportScan {
-    /** The formats that may have such an export. */
-    public static final Set<Format> FORMATS = Set.of(Format.HTML, Format.MHTML, Format.DOCX);
+    private static final Set<Format> FORMATS = Set.of(Format.HTML, Format.MHTML, Format.DOCX);
 
     private ExportScan() {}
 
@@ -55,7 +54,7 @@ public final class ExportScan {
                 InputStream content = Decompression.open(raw, file.name(), options.largestRatio())) {
             LookAhead in = new LookAhead(content, FormatDetector.HEAD, true);
             Format format = FormatDetector.detect(in.head(), file.name(), options);
-            return FORMATS.contains(format) && new FileArticles(in, file, format, options).isExport();
+            return FORMATS.contains(format) && new FileArticles(in, file, format, options).scanForExport();
         } catch (IOException | UncheckedIOException | InvalidInputException | MalformedDataException e) {
             return false;
         }

@@ -68,8 +68,8 @@ final class FileArticles extends DocumentReader {
         return documents.poll();
     }
 
-    /** Reads the file only to test whether it is an export in HTML, Word or RTF. This does not parse ordinary pages. */
-    boolean isExport() throws IOException {
+    /** Consumes the file only to test whether it is an export in HTML, Word or RTF. This does not parse ordinary pages. */
+    boolean scanForExport() throws IOException {
         skipsPages = true;
         return next() != null && hasExported;
     }

@@ -6,14 +6,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Detects a writer that has stopped to wait for an answer, so that readers stop looking ahead. */
-public final class Pipe {
+final class Pipe {
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long POLL = TimeUnit.MILLISECONDS.toNanos(1);
 
     private Pipe() {}
 
     /** Returns whether nothing arrives for half a second. */
-    public static boolean isStalled(InputStream in) {
+    static boolean isStalled(InputStream in) {
         try {
             long start = System.nanoTime();
             while (in.available() == 0) {

@@ -45,7 +45,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         return switch (format) {
             case CSV, TSV -> table().rows(text, result, unit);
             case JSONL, JSON -> json(text, result, unit);
-            case TEXT -> aligned(text, unit.rows(result), unit);
+            case TEXT -> aligned(text, unit.rows(text, result, true), unit);
             case LABELS -> labels(unit.rows(result));
         };
     }
@@ -70,7 +70,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {
-        List<JsonWriter> rows = unit.rows(result).stream()
+        List<JsonWriter> rows = unit.rows(document, result, true).stream()
                 .map(row -> object(row, unit, row.rule()))
                 .toList();
         JsonWriter ours = start(document).put(unit.field, rows);

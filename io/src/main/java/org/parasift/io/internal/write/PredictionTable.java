@@ -27,7 +27,7 @@ record PredictionTable(PredictionRecords settings, boolean titles) {
     String rows(Document.Text document, CleanedArticle result, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder();
         String title = titles ? safe(title(document)) : "";
-        for (Row row : unit.rows(result)) {
+        for (Row row : unit.rows(document, result, titles)) {
             Verdict verdict = row.verdict();
             List<?> values = List.of(
                     safe(document.id()),

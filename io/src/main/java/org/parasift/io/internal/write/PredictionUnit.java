@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
+import org.parasift.io.document.Document;
 import org.parasift.text.Paragraph;
 
 /** What one row of predictions describes. */
@@ -31,10 +32,26 @@ public enum PredictionUnit {
         this.field = field;
     }
 
-    /** Returns the rows of an article in text order, followed by the fields of an export that phrases keep. */
+    /** Returns the rows of an article in text order. */
     List<Row> rows(CleanedArticle result) {
-        List<Row> rows = new ArrayList<>(this == PARAGRAPH ? paragraphs(result) : segments(result));
-        result.keptFields().forEach(field -> rows.add(new Row(field.text(), field.verdict(), 0, field.rule())));
+        return this == PARAGRAPH ? paragraphs(result) : segments(result);
+    }
+
+    /**
+     * Returns the rows of an article, followed by the lines of an export that its text lacks and a phrase matches.
+     *
+     * @param hasTitle whether the output has the title elsewhere; if not, the whole headline is among these lines
+     */
+    List<Row> rows(Document.Text document, CleanedArticle result, boolean hasTitle) {
+        if (!ExportHeadings.hasSeparateTitle(document)) {
+            return rows(result);
+        }
+        List<Row> rows = new ArrayList<>(rows(result));
+        for (CleanedArticle.ExportedLine line : result.exportedLines()) {
+            if (!hasTitle || line.rule().startsWith("phrase: ")) {
+                rows.add(new Row(line.text(), line.verdict(), 0, line.rule()));
+            }
+        }
         return rows;
     }
 

@@ -3,16 +3,13 @@ package org.parasift.io.internal.write;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.train.io.Notices;
 
 /**
  * Formats predictions as {@link PredictionRecords} does, and adds the column {@code title} to a table that has a press
- * export in HTML, Word or RTF. Immutable.
+ * export in HTML, Word or RTF. An export in a pipe is not known when the header is written, so its headlines may
+ * become rows instead. Immutable.
  */
 public final class TitledPredictions {
-    private static final String NO_COLUMN = "the table lacks the headlines of a press export that arrived after its"
-            + " header was written; pass the export as a file, or write JSON Lines";
-
     private final PredictionRecords records;
     private final PredictionTable table;
 
@@ -25,15 +22,6 @@ public final class TitledPredictions {
     /** Returns whether a format has a header and columns. */
     public static boolean isTable(PredictionFormat format) {
         return format == PredictionFormat.CSV || format == PredictionFormat.TSV;
-    }
-
-    public PredictionFormat format() {
-        return records.format();
-    }
-
-    /** Returns a formatter that has the column if the first record of the output needs it. */
-    public TitledPredictions startingWith(Document first) {
-        return omitsTitle(first) ? new TitledPredictions(records, true) : this;
     }
 
     /** Returns the header line, or an empty string if the format has none. */
@@ -49,16 +37,5 @@ public final class TitledPredictions {
     /** Formats a record that could not be read. */
     public String of(Document.Failed failure, PredictionUnit unit) {
         return table.titles() ? table.row(failure, unit) : records.of(failure, unit);
-    }
-
-    /** Adds a warning if a record has a headline for which the table has no column. */
-    public void warnIfTitleIsOmitted(Document document, Notices notices) {
-        if (omitsTitle(document)) {
-            notices.add(NO_COLUMN, document.id());
-        }
-    }
-
-    private boolean omitsTitle(Document document) {
-        return isTable(format()) && !table.titles() && ExportHeadings.hasSeparateTitle(document);
     }
 }
