@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -32,10 +33,18 @@ public final class ExportScan {
 
     /** Returns whether any of the files is such an export. */
     public static boolean anyAmong(Collection<FolderFiles.Entry> files, ReadOptions options) {
-        return files.stream()
-                .filter(file -> !file.name().equals(InputFiles.STANDARD_INPUT))
-                .filter(file -> Files.isRegularFile(Path.of(file.name())))
-                .anyMatch(file -> isExport(file, options));
+        return files.stream().anyMatch(file -> isRereadable(file.name()) && isExport(file, options));
+    }
+
+    /** On macOS, every reader of a descriptor such as {@code /dev/stdin} shares one position, even in a regular file. */
+    private static boolean isRereadable(String name) {
+        boolean isDescriptor =
+                name.equals(InputFiles.STANDARD_INPUT) || name.equals("/dev/stdin") || name.startsWith("/dev/fd/");
+        try {
+            return !isDescriptor && Files.isRegularFile(Path.of(name));
+        } catch (InvalidPathException e) {
+            return false; // the name is in the file system of a caller's opener
+        }
     }
 
     private static List<FolderFiles.Entry> files(String name, ReadOptions options) {
