@@ -44,16 +44,6 @@ public final class CleanedArticle {
 
     private @Nullable List<RemovedSpan> removed;
 
-    /**
-     * A line of an exported article that its text lacks.
-     *
-     * @param text the line
-     * @param verdict its prediction. The index continues those of the article's paragraphs. The range is empty, and lies
-     *     at the start or the end of the original text.
-     * @param rule the rule that decided it, such as {@code phrase: load date} or {@code headline of a press export}
-     */
-    public record ExportedLine(String text, Verdict verdict, String rule) {}
-
     /** A removed range, and the prediction for the paragraph or segment in it. */
     private record Cut(ParagraphCuts.Span span, Entry entry) {}
 
@@ -230,13 +220,16 @@ public final class CleanedArticle {
     }
 
     /**
-     * Classifies the lines of the {@linkplain #exportedTitle() headline} that are not paragraphs of the text, and the
-     * {@linkplain #textWithKeptFields() kept fields}. The result is computed on each call.
+     * Classifies the {@linkplain #exportedTitle() headline} and the {@linkplain #textWithKeptFields() kept fields} of an
+     * exported article. A line above the text is left out if an equal paragraph has the same decision. The result is
+     * computed on each call.
      *
-     * @return the kept fields above the text, the rest of the headline, and the kept fields below the text
+     * @param wholeHeadline whether to include the lines of the headline that no phrase decides
+     * @return the predictions, in the order of the export
      */
-    public List<ExportedLine> exportedLines() {
-        return new ExportedLines(original, classifier, rules).collect(keptFields, !isDroppedByTopicFilter());
+    public List<ExportedLine> exportedLines(boolean wholeHeadline) {
+        return new ExportedLines(original, classifier, this::isRemoved, !isDroppedByTopicFilter())
+                .of(rules, wholeHeadline);
     }
 
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */

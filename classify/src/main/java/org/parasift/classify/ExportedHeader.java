@@ -1,9 +1,10 @@
 package org.parasift.classify;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -53,7 +54,9 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
     KeptLines keptBy(PhraseRules rules) {
         return rules.keep.isEmpty()
                 ? KeptLines.NONE
-                : new KeptLines(kept(ruled.above(), rules), kept(ruled.below(), rules));
+                : new KeptLines(
+                        List.copyOf(kept(ruled.above(), rules).values()),
+                        List.copyOf(kept(ruled.below(), rules).values()));
     }
 
     /**
@@ -75,28 +78,45 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
         return Map.of();
     }
 
-    /** Finds a headline of several lines. A label such as {@code HEADLINE:} may precede the first one. */
-    private List<Integer> indicesOfHeadline(List<String> lines) {
-        int count = headline.size();
-        for (int first = 0; count > 1 && first + count <= lines.size(); first++) {
-            if (lines.get(first).endsWith(headline.get(0))
-                    && lines.subList(first + 1, first + count).equals(headline.subList(1, count))) {
-                return IntStream.range(first, first + count).boxed().toList();
-            }
+    /** Returns the kept lines above the text, and among them the other lines of the headline, in the order of the export. */
+    List<RuledLine> headlineAndKeptAbove(PhraseRules rules) {
+        SortedMap<Integer, RuledLine> lines = kept(ruled.above(), rules);
+        List<Integer> indices = indicesOfHeadline(ruled.above());
+        for (int i = 0; i < headline.size(); i++) {
+            int index = indices.isEmpty() ? ruled.above().size() + i : indices.get(i);
+            String line = headline.get(i);
+            lines.putIfAbsent(index, new RuledLine(line, Optional.ofNullable(phraseIn(line, rules))));
         }
-        return List.of();
+        return List.copyOf(lines.values());
     }
 
-    private List<KeptLine> kept(List<String> lines, PhraseRules rules) {
+    /** Finds the headline. A label such as {@code HEADLINE:} may precede its first line. */
+    private List<Integer> indicesOfHeadline(List<String> lines) {
+        int count = headline.size();
+        // A single line could also be the end of a field, as "Ukraine" is of "Voice of Ukraine".
+        int first = count == 1 ? lines.indexOf(headline.get(0)) : -1;
+        for (int i = 0; count > 0 && first < 0 && i + count <= lines.size(); i++) {
+            if (lines.get(i).endsWith(headline.get(0))
+                    && lines.subList(i + 1, i + count).equals(headline.subList(1, count))) {
+                first = i;
+            }
+        }
+        return first < 0
+                ? List.of()
+                : IntStream.range(first, first + count).boxed().toList();
+    }
+
+    /** Returns the kept lines by their index. */
+    private SortedMap<Integer, RuledLine> kept(List<String> lines, PhraseRules rules) {
         Map<Integer, Phrase> keeper = keeperOfHeadline(lines, rules);
-        List<KeptLine> kept = new ArrayList<>();
+        SortedMap<Integer, RuledLine> kept = new TreeMap<>();
         for (int i = 0; i < lines.size(); i++) {
             Phrase phrase = keeper.containsKey(i) ? keeper.get(i) : phraseIn(lines.get(i), rules);
             if (phrase != null && phrase.keep()) {
-                kept.add(new KeptLine(lines.get(i), phrase));
+                kept.put(i, new RuledLine(lines.get(i), Optional.of(phrase)));
             }
         }
-        return List.copyOf(kept);
+        return kept;
     }
 
     private static boolean isKept(String line, PhraseRules rules, boolean byDefault) {
@@ -108,11 +128,11 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
         return rules.winners(List.of(line)).get(0);
     }
 
-    /** A line that the text lacks, and the phrase that keeps it. */
-    record KeptLine(String text, Phrase phrase) {}
+    /** A line that the text lacks, and the phrase that decides it. */
+    record RuledLine(String text, Optional<Phrase> phrase) {}
 
     /** The lines that phrases add before and after the cleaned text. */
-    record KeptLines(List<KeptLine> above, List<KeptLine> below) {
+    record KeptLines(List<RuledLine> above, List<RuledLine> below) {
         static final KeptLines NONE = new KeptLines(List.of(), List.of());
 
         boolean isEmpty() {
@@ -130,7 +150,7 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
                     .collect(Collectors.joining("\n"));
         }
 
-        private static String paragraphs(List<KeptLine> lines) {
+        private static String paragraphs(List<RuledLine> lines) {
             return lines.stream().map(line -> line.text + "\n").collect(Collectors.joining("\n"));
         }
     }

@@ -1,72 +1,62 @@
 package org.parasift.classify;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
-import org.parasift.classify.CleanedArticle.ExportedLine;
-import org.parasift.classify.ExportedHeader.KeptLine;
-import org.parasift.classify.ExportedHeader.KeptLines;
+import java.util.function.IntPredicate;
+import org.parasift.classify.ExportedHeader.RuledLine;
 import org.parasift.classify.PhraseRules.Phrase;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
-/** Collects the predictions for the headline and the kept fields of one exported article, whose text lacks them. */
-final class ExportedLines {
+/**
+ * Computes the predictions for the headline and the kept fields of an exported article.
+ *
+ * @param isRemoved tests the index of a paragraph
+ * @param keepsHeadline the decision for a line of the headline that no phrase matches
+ */
+record ExportedLines(Article article, ParagraphClassifier classifier, IntPredicate isRemoved, boolean keepsHeadline) {
     /** The rule for a line of a headline that no phrase matches. */
     private static final String HEADLINE = "headline of a press export";
 
-    private final Article article;
-    private final ParagraphClassifier classifier;
-    private final PhraseRules rules;
-    private final List<ExportedLine> lines = new ArrayList<>();
-
-    ExportedLines(Article article, ParagraphClassifier classifier, PhraseRules rules) {
-        this.article = article;
-        this.classifier = classifier;
-        this.rules = rules;
-    }
-
-    /** Returns the lines; {@code keepsHeadline} is the decision for a line of the headline that no phrase matches. */
-    List<ExportedLine> collect(KeptLines fields, boolean keepsHeadline) {
-        fields.above().forEach(field -> add(field.text(), 0, field.phrase()));
-        for (String line : classifier.exportedHeader(article).headline()) {
-            if (!isListed(line, fields)) {
-                addHeadline(line, keepsHeadline);
+    /** Returns the predictions in the order of the export; see {@link CleanedArticle#exportedLines}. */
+    List<ExportedLine> of(PhraseRules rules, boolean wholeHeadline) {
+        ExportedHeader header = classifier.exportedHeader(article);
+        List<ExportedLine> lines = new ArrayList<>();
+        for (RuledLine line : header.headlineAndKeptAbove(rules)) {
+            if ((wholeHeadline || line.phrase().isPresent()) && !hasEqualParagraph(line)) {
+                lines.add(predict(line, lines.size(), 0));
             }
         }
-        fields.below().forEach(field -> add(field.text(), article.text().length(), field.phrase()));
+        for (RuledLine line : header.keptBy(rules).below()) {
+            lines.add(predict(line, lines.size(), article.text().length()));
+        }
         return List.copyOf(lines);
     }
 
-    /** A kept line may have a label such as {@code HEADLINE:}. */
-    private boolean isListed(String headline, KeptLines fields) {
-        return Stream.concat(fields.above().stream(), fields.below().stream())
-                        .map(KeptLine::text)
-                        .anyMatch(field -> field.endsWith(headline))
-                || article.paragraphs().stream().map(article::text).anyMatch(headline::equals);
+    private boolean isKept(RuledLine line) {
+        return line.phrase().map(Phrase::keep).orElse(keepsHeadline);
     }
 
-    private void addHeadline(String line, boolean keptByDefault) {
-        Phrase phrase = rules.winners(List.of(line)).get(0);
-        if (phrase == null) {
-            add(line, 0, keptByDefault, HEADLINE);
-        } else {
-            add(line, 0, phrase);
-        }
+    /** A paragraph can replace the line only if it has the same decision. */
+    private boolean hasEqualParagraph(RuledLine line) {
+        return article.paragraphs().stream()
+                .filter(paragraph -> article.text(paragraph).equals(line.text()))
+                .anyMatch(paragraph -> isRemoved.test(paragraph.index()) != isKept(line));
     }
 
-    private void add(String line, int offset, Phrase phrase) {
-        add(line, offset, phrase.keep(), phrase.reason());
-    }
-
-    /** The model only chooses among the labels that fit the decision. */
-    private void add(String line, int offset, boolean keep, String rule) {
-        int index = article.paragraphs().size() + lines.size();
+    /** The model only chooses among the labels that fit the decision, unless it has no label to drop. */
+    private ExportedLine predict(RuledLine line, int number, int offset) {
+        int index = article.paragraphs().size() + number;
         Paragraph place = new Paragraph(index, index, offset, offset);
-        Verdict own = classifier.classifyText(line);
+        Verdict own = classifier.classifyText(line.text());
         Verdict placed = new Verdict(place, own.label(), own.probability(), own.decision(), own.probabilities());
         Model model = classifier.model();
         List<String> dropLabels = model.labelRules().dropLabels(model.policy());
-        lines.add(new ExportedLine(line, PhraseRules.decide(placed, dropLabels, keep), rule));
+        boolean modelDecides = line.phrase().isEmpty() && Collections.disjoint(model.labels(), dropLabels);
+        return new ExportedLine(
+                line.text(),
+                modelDecides ? placed : PhraseRules.decide(placed, dropLabels, isKept(line)),
+                line.phrase().map(Phrase::reason).orElse(HEADLINE));
     }
 }

@@ -191,7 +191,7 @@ public sealed interface Document {
             Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : templateSiteSupplier();
             ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
             if (origin.isExport() && origin.hasPageOf(article)) {
-                List<Paragraph> body = isFromTextExport() ? exportedLines() : article.paragraphs();
+                List<Paragraph> body = isFromTextExport() ? linesForModel() : article.paragraphs();
                 return own.forExportedPage(origin.page().orElseThrow(), body);
             }
             if (origin.isExport()
@@ -202,12 +202,12 @@ public sealed interface Document {
                 return own.forExportedPage(page, page.article().paragraphs());
             }
             return isFromTextExport()
-                    ? own.forExport(article, exportedLines())
+                    ? own.forExport(article, linesForModel())
                     : origin.markup().map(own::forPage).orElse(own);
         }
 
         /** The only article of a file has no number in its id. It is cleaned like any text, so it keeps its headline. */
-        private List<Paragraph> exportedLines() {
+        private List<Paragraph> linesForModel() {
             return id.matches("(?s).*:\\d+")
                     ? PressExports.bodyIn(article.text())
                     : PressExports.storyIn(article.text());

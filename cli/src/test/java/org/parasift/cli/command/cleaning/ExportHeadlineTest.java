@@ -212,8 +212,38 @@ class ExportHeadlineTest {
                 .containsOnlyOnce("Talks resume")
                 .containsOnlyOnce("Truce holds")
                 .contains("DROP,Rovers win,headline of a press export");
-        assertThat(Run.in(root, rtf(EXPORT.replace(TALKS, "")), "classify", "-").out())
-                .containsOnlyOnce("Talks resume");
+    }
+
+    @Test
+    void aKeptFieldThatEndsWithTheHeadlineDoesNotReplaceIt() {
+        String export = article("Ukraine", TALKS, "Russia; Ukraine").replace("The Courier", "Voice of Ukraine");
+        assertThat(extraRows(export, "--keep", "subject", "--keep", "voice"))
+                .containsExactly("1 KEEP Voice of Ukraine", "2 KEEP Ukraine", "3 KEEP SUBJECT: Russia; Ukraine");
+    }
+
+    @Test
+    void theRowsOfAHeadlineAreInOrderAndNumberedWithoutGaps() throws IOException {
+        String export = article("Talks resume\nTruce holds", TALKS, "DIPLOMACY");
+        assertThat(extraRows(export, "--drop", "talks resume", "--keep", "truce holds"))
+                .containsExactly("1 DROP Talks resume", "2 KEEP Truce holds");
+        assertThat(out("classify", export("a.rtf", export), "--drop", "truce holds"))
+                .hasLineCount(3)
+                .contains("a.rtf:1,1,0,0,spam,1.000000,DROP,Truce holds,");
+    }
+
+    @Test
+    void onlyAParagraphWithTheSameDecisionReplacesTheRowOfAHeadline() {
+        String line = "Sign up for our newsletter";
+        String export = article(line, TALKS + "\n\n" + line, "DIPLOMACY");
+        assertThat(extraRows(export)).containsExactly("2 KEEP " + line);
+        assertThat(extraRows(export, "--keep", "newsletter")).isEmpty();
+    }
+
+    @Test
+    void aModelWithoutALabelToDropGivesAHeadlineItsOwnProbability() {
+        Run run = Run.in(root, rtf(EXPORT), "classify", "-", "-m", Run.topics(root))
+                .succeeded();
+        assertThat(run.out()).containsPattern(",0,0,[^,]+,0\\.\\d+,KEEP,Talks resume\n");
     }
 
     @ParameterizedTest
@@ -409,6 +439,20 @@ class ExportHeadlineTest {
                 "BODY: " + body,
                 "SUBJECT: " + subject,
                 "LOAD-DATE: March 9, 2031\n");
+    }
+
+    /** Returns the index, decision and text of the rows with an empty range that a piped RTF export gives. */
+    private List<String> extraRows(String export, String... options) {
+        Object[] words = Stream.concat(Stream.of("classify", "-", "--to", "tsv"), Stream.of(options))
+                .toArray();
+        return Run.in(root, rtf(export), words)
+                .succeeded()
+                .out()
+                .lines()
+                .map(row -> row.split("\t", -1))
+                .filter(cells -> cells[2].equals(cells[3]))
+                .map(cells -> String.join(" ", cells[1], cells[6], cells[7]))
+                .toList();
     }
 
     private static List<String> linesOf(String text) {

@@ -34,7 +34,7 @@ public record DetailedRecords(String dropLabel) {
     public String predictions(Document.Text document, CleanedArticle result, PredictionUnit unit) {
         Map<Paragraph, String> removalReasons = PredictionUnit.removalReasons(result);
         List<JsonWriter> rows = new ArrayList<>();
-        for (Row row : unit.rows(document, result, true)) {
+        for (Row row : unit.rows(document, result)) {
             Verdict verdict = row.verdict();
             String otherwise = row.rule().isEmpty() ? reasonToKeep(verdict) : row.rule();
             String reason = removalReasons.getOrDefault(verdict.paragraph(), otherwise);

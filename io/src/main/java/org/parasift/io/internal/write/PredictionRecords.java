@@ -23,7 +23,7 @@ import org.parasift.train.io.JsonWriter;
  */
 public record PredictionRecords(PredictionFormat format, boolean reasons, boolean csvSafe, boolean coloured) {
     /** Replaces the label or decision of a record that cannot be read. */
-    public static final String ERROR = "ERROR";
+    public static final String ERROR = PredictionTable.ERROR;
 
     /** Returns the header line for paragraphs. */
     public String header() {
@@ -32,7 +32,9 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
 
     /** Returns the header line, or an empty string if the format has none. */
     public String header(PredictionUnit unit) {
-        return TitledPredictions.isTable(format) ? table().header(unit) : "";
+        return format == PredictionFormat.CSV || format == PredictionFormat.TSV
+                ? table(false).header(unit)
+                : "";
     }
 
     /** Formats the predictions for an article's paragraphs. */
@@ -43,9 +45,9 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     /** Formats the predictions for an article. */
     public String of(Document.Text text, CleanedArticle result, PredictionUnit unit) {
         return switch (format) {
-            case CSV, TSV -> table().rows(text, result, unit);
+            case CSV, TSV -> table(false).rows(text, result, unit);
             case JSONL, JSON -> json(text, result, unit);
-            case TEXT -> aligned(text, unit.rows(text, result, true), unit);
+            case TEXT -> aligned(text, unit.rows(text, result), unit);
             case LABELS -> labels(unit.rows(result));
         };
     }
@@ -58,19 +60,20 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     /** Formats a record that could not be read. */
     public String of(Document.Failed failure, PredictionUnit unit) {
         return switch (format) {
-            case CSV, TSV -> table().row(failure, unit);
+            case CSV, TSV -> table(false).row(failure, unit);
             case JSONL, JSON -> JsonRecords.failed(failure.id(), failure.reason());
             case TEXT -> failure.id() + "\n       ERROR   " + failure.reason() + "\n\n";
             case LABELS -> ERROR + "\n";
         };
     }
 
-    private PredictionTable table() {
-        return new PredictionTable(this, false);
+    /** Returns the formatter for CSV and TSV, with or without the column for titles. */
+    PredictionTable table(boolean titles) {
+        return new PredictionTable(format, reasons, titles, csvSafe);
     }
 
     private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {
-        List<JsonWriter> rows = unit.rows(document, result, true).stream()
+        List<JsonWriter> rows = unit.rows(document, result).stream()
                 .map(row -> object(row, unit, row.rule()))
                 .toList();
         JsonWriter ours = start(document).put(unit.field, rows);

@@ -12,10 +12,13 @@ import org.parasift.io.internal.write.PredictionUnit.Row;
 /**
  * Formats predictions as CSV or TSV. Immutable.
  *
- * @param settings the format, and whether to write reasons and escape formulas
+ * @param reasons whether there is a column for the rule that applied
  * @param titles whether there is a last column for the title of the article
+ * @param csvSafe whether to escape values that a spreadsheet would evaluate
  */
-record PredictionTable(PredictionRecords settings, boolean titles) {
+record PredictionTable(PredictionFormat format, boolean reasons, boolean titles, boolean csvSafe) {
+    static final String ERROR = "ERROR";
+
     private static final List<String> COLUMNS =
             List.of("article", "index", "segment", "start", "end", "label", "probability", "decision", "text");
     private static final int SEGMENT_COLUMN = COLUMNS.indexOf("segment");
@@ -27,7 +30,7 @@ record PredictionTable(PredictionRecords settings, boolean titles) {
     String rows(Document.Text document, CleanedArticle result, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder();
         String title = titles ? safe(title(document)) : "";
-        for (Row row : unit.rows(document, result, titles)) {
+        for (Row row : titles ? unit.rows(document, result) : unit.rowsWithHeadline(document, result)) {
             Verdict verdict = row.verdict();
             List<?> values = List.of(
                     safe(document.id()),
@@ -45,8 +48,7 @@ record PredictionTable(PredictionRecords settings, boolean titles) {
     }
 
     String row(Document.Failed failure, PredictionUnit unit) {
-        List<String> values =
-                List.of(safe(failure.id()), "", "", "", "", "", "", PredictionRecords.ERROR, safe(failure.reason()));
+        List<String> values = List.of(safe(failure.id()), "", "", "", "", "", "", ERROR, safe(failure.reason()));
         return row(unit, values, "", "");
     }
 
@@ -57,7 +59,7 @@ record PredictionTable(PredictionRecords settings, boolean titles) {
             values.remove(SEGMENT_COLUMN);
         }
         String line = line(values);
-        line = settings.reasons() ? extended(line, reason) : line;
+        line = reasons ? extended(line, reason) : line;
         return titles ? extended(line, title) : line;
     }
 
@@ -69,12 +71,12 @@ record PredictionTable(PredictionRecords settings, boolean titles) {
     }
 
     private String extended(String line, String value) {
-        String separator = settings.format() == PredictionFormat.TSV ? "\t" : ",";
+        String separator = format == PredictionFormat.TSV ? "\t" : ",";
         return line.substring(0, line.length() - 1) + separator + line(List.of(value));
     }
 
     private String line(List<?> values) {
-        return settings.format() == PredictionFormat.TSV
+        return format == PredictionFormat.TSV
                 ? values.stream()
                         .map(value -> CleanedTable.quote(value.toString(), '\t'))
                         .collect(Collectors.joining("\t", "", "\n"))
@@ -82,6 +84,6 @@ record PredictionTable(PredictionRecords settings, boolean titles) {
     }
 
     private String safe(String value) {
-        return settings.csvSafe() ? Csv.safe(value) : value;
+        return csvSafe ? Csv.safe(value) : value;
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.ExportedLine;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
@@ -24,7 +25,7 @@ public enum PredictionUnit {
      * A prediction to write.
      *
      * @param segment the zero-based position within its paragraph
-     * @param rule the phrase rule that decided it, or an empty string
+     * @param rule the rule that decided it, or an empty string
      */
     record Row(String text, Verdict verdict, int segment, String rule) {}
 
@@ -37,20 +38,23 @@ public enum PredictionUnit {
         return this == PARAGRAPH ? paragraphs(result) : segments(result);
     }
 
-    /**
-     * Returns the rows of an article, followed by the lines of an export that its text lacks and a phrase matches.
-     *
-     * @param hasTitle whether the output has the title elsewhere; if not, the whole headline is among these lines
-     */
-    List<Row> rows(Document.Text document, CleanedArticle result, boolean hasTitle) {
+    /** Returns the rows of an article, followed by the headline lines and fields of an export that phrases decide. */
+    List<Row> rows(Document.Text document, CleanedArticle result) {
+        return withExportedLines(document, result, false);
+    }
+
+    /** Returns these rows with every line of an export's headline, for an output that has no title. */
+    List<Row> rowsWithHeadline(Document.Text document, CleanedArticle result) {
+        return withExportedLines(document, result, true);
+    }
+
+    private List<Row> withExportedLines(Document.Text document, CleanedArticle result, boolean wholeHeadline) {
         if (!ExportHeadings.hasSeparateTitle(document)) {
             return rows(result);
         }
         List<Row> rows = new ArrayList<>(rows(result));
-        for (CleanedArticle.ExportedLine line : result.exportedLines()) {
-            if (!hasTitle || line.rule().startsWith("phrase: ")) {
-                rows.add(new Row(line.text(), line.verdict(), 0, line.rule()));
-            }
+        for (ExportedLine line : result.exportedLines(wholeHeadline)) {
+            rows.add(new Row(line.text(), line.verdict(), 0, line.rule()));
         }
         return rows;
     }

@@ -16,7 +16,7 @@ public final class TitledPredictions {
     /** Creates a formatter; {@code hasExport} is whether the input is known to have such an export. */
     public TitledPredictions(PredictionRecords records, boolean hasExport) {
         this.records = records;
-        this.table = new PredictionTable(records, hasExport && isTable(records.format()));
+        this.table = records.table(hasExport && isTable(records.format()));
     }
 
     /** Returns whether a format has a header and columns. */

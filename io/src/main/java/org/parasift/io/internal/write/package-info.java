@@ -1,7 +1,7 @@
 /**
  * Implements the output formats. Internal: may change in any release.
  *
- * <p>Start with {@code CleanedRecords} and {@code PredictionRecords}. {@code RemovedRecord} defines the log of removed
+ * <p>Start with {@code CleanedRecords} and {@code TitledPredictions}. {@code RemovedRecord} defines the log of removed
  * text, from which {@code Restorer} rebuilds the input.
  */
 @NullMarked
