@@ -229,7 +229,7 @@ public final class CleanedArticle {
      */
     public List<ExportedLine> exportedLines(boolean wholeHeadline) {
         return new ExportedLines(original, classifier, this::isRemoved, !isDroppedByTopicFilter())
-                .of(rules, wholeHeadline);
+                .of(rules, keptFields.below(), wholeHeadline);
     }
 
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */

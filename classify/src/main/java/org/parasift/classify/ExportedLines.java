@@ -20,7 +20,7 @@ record ExportedLines(Article article, ParagraphClassifier classifier, IntPredica
     private static final String HEADLINE = "headline of a press export";
 
     /** Returns the predictions in the order of the export; see {@link CleanedArticle#exportedLines}. */
-    List<ExportedLine> of(PhraseRules rules, boolean wholeHeadline) {
+    List<ExportedLine> of(PhraseRules rules, List<RuledLine> keptBelow, boolean wholeHeadline) {
         ExportedHeader header = classifier.exportedHeader(article);
         List<ExportedLine> lines = new ArrayList<>();
         for (RuledLine line : header.headlineAndKeptAbove(rules)) {
@@ -28,7 +28,7 @@ record ExportedLines(Article article, ParagraphClassifier classifier, IntPredica
                 lines.add(predict(line, lines.size(), 0));
             }
         }
-        for (RuledLine line : header.keptBy(rules).below()) {
+        for (RuledLine line : keptBelow) {
             lines.add(predict(line, lines.size(), article.text().length()));
         }
         return List.copyOf(lines);
