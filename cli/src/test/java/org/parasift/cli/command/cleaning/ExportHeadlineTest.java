@@ -1,6 +1,12 @@
 package org.parasift.cli.command.cleaning;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.cli.command.cleaning.SampleExports.EXPORT;
+import static org.parasift.cli.command.cleaning.SampleExports.MATCH;
+import static org.parasift.cli.command.cleaning.SampleExports.TALKS;
+import static org.parasift.cli.command.cleaning.SampleExports.article;
+import static org.parasift.cli.command.cleaning.SampleExports.linesOf;
+import static org.parasift.cli.command.cleaning.SampleExports.rtf;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,14 +24,6 @@ import org.parasift.cli.Run;
 class ExportHeadlineTest {
     private static final Path FACTIVA =
             Run.PROJECT.resolve("docs/examples/downloads/Factiva.html").toAbsolutePath();
-    private static final String TALKS =
-            "Envoys of both governments met in Geneva on Monday to discuss a ceasefire at the border.";
-    private static final String MATCH = """
-            The striker scored twice in the second half as Rovers beat United 3-1 in the cup final on Saturday.
-            The coach praised his goalkeeper, who saved a penalty, and said the team can now win the league.
-            Rovers play their last match of the football season at home, where they are unbeaten in ten games.""";
-    private static final String EXPORT =
-            article("Talks resume", TALKS, "DIPLOMACY") + article("Rovers win", MATCH, "SOCCER");
 
     @TempDir
     Path root;
@@ -177,73 +175,6 @@ class ExportHeadlineTest {
                 .isEqualTo(expected);
         assertThat(out("clean", file, "--keep", "load date", "--keep", "courier", "--keep", "envoys", "--to", "csv"))
                 .contains("\"" + expected.replace("Talks resume\n\n", "") + "\"");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"a.rtf", "a.html"})
-    void classifyListsKeptFieldsAfterTheParagraphs(String name) throws IOException {
-        Path file = export(name, article("Talks resume", TALKS, "DIPLOMACY"));
-        List<String> rows = linesOf(out("classify", file, "--keep", "load date", "--keep", "talks resume"));
-        int end = TALKS.length() + 1;
-        assertThat(rows).hasSize(4);
-        assertThat(rows.get(1)).startsWith(name + ":1,0,0," + TALKS.length() + ",");
-        assertThat(rows.get(2))
-                .isEqualTo(name + ":1,1,0,0,on-topic,1.000000,KEEP,Talks resume,phrase: talks resume,Talks resume");
-        assertThat(rows.get(3))
-                .startsWith(name + ":1,2," + end + "," + end + ",on-topic,1.000000,KEEP,")
-                .contains("LOAD-DATE: March 9, 2031", "phrase: load date");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"text, --any-topic", "jsonl, --segments", "json, --details"})
-    void classifyListsAKeptFieldWithItsRuleInOtherFormats(String format, String option) throws IOException {
-        Path file = export("a.rtf");
-        assertThat(out("classify", file, "--to", format, option)).doesNotContain("SOCCER");
-        assertThat(out("classify", file, "--to", format, option, "--keep", "soccer"))
-                .containsOnlyOnce("SUBJECT: SOCCER")
-                .containsOnlyOnce("phrase: soccer");
-    }
-
-    @Test
-    void classifyListsEachLineOfAPipedHeadlineOnce() {
-        String labelled = rtf(EXPORT.replace("Talks resume", "HEADLINE: Talks resume\nTruce holds"));
-        assertThat(Run.in(root, labelled, "classify", "-", "--keep", "truce holds")
-                        .out())
-                .containsOnlyOnce("Talks resume")
-                .containsOnlyOnce("Truce holds")
-                .contains("DROP,Rovers win,headline of a press export");
-    }
-
-    @Test
-    void aKeptFieldThatEndsWithTheHeadlineDoesNotReplaceIt() {
-        String export = article("Ukraine", TALKS, "Russia; Ukraine").replace("The Courier", "Voice of Ukraine");
-        assertThat(extraRows(export, "--keep", "subject", "--keep", "voice"))
-                .containsExactly("1 KEEP Voice of Ukraine", "2 KEEP Ukraine", "3 KEEP SUBJECT: Russia; Ukraine");
-    }
-
-    @Test
-    void theRowsOfAHeadlineAreInOrderAndNumberedWithoutGaps() throws IOException {
-        String export = article("Talks resume\nTruce holds", TALKS, "DIPLOMACY");
-        assertThat(extraRows(export, "--drop", "talks resume", "--keep", "truce holds"))
-                .containsExactly("1 DROP Talks resume", "2 KEEP Truce holds");
-        assertThat(out("classify", export("a.rtf", export), "--drop", "truce holds"))
-                .hasLineCount(3)
-                .contains("a.rtf:1,1,0,0,spam,1.000000,DROP,Truce holds,");
-    }
-
-    @Test
-    void onlyAParagraphWithTheSameDecisionReplacesTheRowOfAHeadline() {
-        String line = "Sign up for our newsletter";
-        String export = article(line, TALKS + "\n\n" + line, "DIPLOMACY");
-        assertThat(extraRows(export)).containsExactly("2 KEEP " + line);
-        assertThat(extraRows(export, "--keep", "newsletter")).isEmpty();
-    }
-
-    @Test
-    void aModelWithoutALabelToDropGivesAHeadlineItsOwnProbability() {
-        Run run = Run.in(root, rtf(EXPORT), "classify", "-", "-m", Run.topics(root))
-                .succeeded();
-        assertThat(run.out()).containsPattern(",0,0,[^,]+,0\\.\\d+,KEEP,Talks resume\n");
     }
 
     @ParameterizedTest
@@ -419,48 +350,7 @@ class ExportHeadlineTest {
     }
 
     private Path export(String name, String text) throws IOException {
-        Path file = root.resolve(name);
-        Files.createDirectories(file.resolveSibling(""));
-        if (name.endsWith(".html")) {
-            return Files.writeString(
-                    file, "<html><p>" + text.replace("\n\n", "<p>").replace("\n", "<br>") + "</html>");
-        }
-        return Files.writeString(file, name.endsWith(".txt") ? text : rtf(text));
-    }
-
-    private static String article(String headline, String body, String subject) {
-        return String.join(
-                "\n\n",
-                "1 of 2 DOCUMENTS",
-                "The Courier",
-                "March 4, 2031",
-                headline,
-                "LENGTH: 9 words",
-                "BODY: " + body,
-                "SUBJECT: " + subject,
-                "LOAD-DATE: March 9, 2031\n");
-    }
-
-    /** Returns the index, decision and text of the rows with an empty range that a piped RTF export gives. */
-    private List<String> extraRows(String export, String... options) {
-        Object[] words = Stream.concat(Stream.of("classify", "-", "--to", "tsv"), Stream.of(options))
-                .toArray();
-        return Run.in(root, rtf(export), words)
-                .succeeded()
-                .out()
-                .lines()
-                .map(row -> row.split("\t", -1))
-                .filter(cells -> cells[2].equals(cells[3]))
-                .map(cells -> String.join(" ", cells[1], cells[6], cells[7]))
-                .toList();
-    }
-
-    private static List<String> linesOf(String text) {
-        return text.lines().filter(line -> !line.isBlank()).toList();
-    }
-
-    private static String rtf(String text) {
-        return "{\\rtf1 " + text.replace("\n", "\\par ") + "}";
+        return SampleExports.write(root, name, text);
     }
 
     private String restored(Path file, String output, String... options) {
