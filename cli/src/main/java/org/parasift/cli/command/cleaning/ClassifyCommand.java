@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 
                 CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. Phrase rules add the column reason. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
 
-                A press export in HTML, Word or RTF adds the column title. From standard input or a pipe, its headline follows the paragraphs instead, as rows whose start equals their end. So do a headline or field that a phrase decides.
+                A press export in HTML, Word or RTF adds the column title. If it is read from standard input or a pipe, its headline is written as extra rows instead. Headlines that match --keep or --drop, and fields that match --keep, also get extra rows. These rows follow the article's paragraphs, and their start equals their end.
 
                 For one prediction per row instead of one per paragraph, use 'predict'.
 

@@ -35,7 +35,7 @@ public final class PressExports {
     private static final List<String> HTML_WORDS =
             List.of("DocID_MSTAR_", "ProQuest document ID", "End of Document", " DOCUMENTS<", "Load-Date:");
 
-    /** The end of the word for a document in several languages. */
+    /** The end of "Document" or "Dokument", which precedes Factiva's accession number. */
     private static final String BEFORE_ACCESSION = "ument ";
 
     private static final Pattern HTML_ACCESSION = Pattern.compile(BEFORE_ACCESSION + ExportMarkers.ACCESSION_NUMBER);
