@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.parasift</groupId>
     <artifactId>parasift-parent</artifactId>
-    <version>0.9.0</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>parasift-cli</artifactId>
   <name>Parasift cli</name>
