@@ -35,7 +35,16 @@ import org.parasift.text.ParagraphSplitter;
 @Tag("ci")
 class ReleasedModelsTest {
     static final List<String> RELEASES = List.of(
-            "09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3", "64e7a61d", "bb1d919e", "d00be5e7", "67a3887a");
+            "09d27df",
+            "d938787",
+            "af170ad8",
+            "9c881a35",
+            "ec7b20c3",
+            "64e7a61d",
+            "bb1d919e",
+            "d00be5e7",
+            "67a3887a",
+            "f9cd973a");
 
     private static final String FIRST_WITH_UNRELATED_PASS = "67a3887a";
 
