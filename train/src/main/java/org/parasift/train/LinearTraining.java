@@ -2,7 +2,6 @@ package org.parasift.train;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedMap;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
@@ -62,9 +61,7 @@ record LinearTraining(
         SortedMap<String, String> manifest =
                 TrainingManifest.of(corpus, split, evaluation, rows.recipe(), trainer, seed);
         manifest.put("calibration", chosen.text());
-        for (int i = 0; i < tried.size(); i++) {
-            manifest.put(String.format(Locale.ROOT, "choice.%03d", i + 1), tried.get(i));
-        }
+        manifest.putAll(TrainingManifest.ofChoice(tried));
         if (maxFeatures > 0) {
             manifest.put("compact", Integer.toString(maxFeatures));
         }

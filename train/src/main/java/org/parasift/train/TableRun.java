@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.train.ModelSelection.Candidate;
@@ -48,7 +50,12 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
         List<Prediction> ofTuned = thresholds.predictions();
 
         progress.step("training from scratch", 3, STEPS);
-        List<Prediction> ofScratch = fromScratch(split);
+        List<Choice.Candidate> candidates = DefaultSettings.candidates(corpus, Optional.empty());
+        Optional<Choice> choice = candidates.size() == 1
+                ? Optional.empty()
+                : Optional.of(Choice.preferringFirst(corpus, settings, candidates, (what, done, of) -> {}));
+        TrainRun.Settings best = settings.with(choice.map(Choice::best).orElse(candidates.get(0)));
+        List<Prediction> ofScratch = TrainRun.crossValidate(corpus, best, split, options);
         List<Example> rows = ofTuned.stream().map(Prediction::example).toList();
         List<Prediction> ofBase = Fold.of(base, corpus.labels(), rows).predictions();
 
@@ -60,12 +67,21 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
                         candidate(baseName, false, ofBase)),
                 "it learns your labels, and can also clean articles");
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned);
+        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
+        manifest.putAll(TrainingManifest.ofChoice(choice.map(Choice::lines).orElse(List.of())));
         TrainedModel trained = TrainedModel.fineTuned(
-                        thresholds.applyTo(tuned), baseName, corpus, settings.seed(), split, evaluation, ofTuned)
+                        thresholds.applyTo(tuned.withManifest(manifest)),
+                        baseName,
+                        corpus,
+                        settings.seed(),
+                        split,
+                        evaluation,
+                        ofTuned)
                 .warned(warnings(ofTuned, ofScratch, ofBase));
         TrainRun.Result result = TrainRun.write(corpus, trained, settings, json -> {
             json.put("scoresOf", ModelSelection.FINE_TUNED);
             selection.writeTo(json.putObject("selection"));
+            choice.ifPresent(made -> made.writeTo(json.putArray("choice")));
         });
         progress.step("done", STEPS, STEPS);
         return new Result(result, selection);
@@ -83,16 +99,6 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
                     folds.add(fold.predictions());
                 });
         return ThresholdChoice.of(folds, corpus.labels(), allowsThresholds ? options : LabelOptions.MOST_PROBABLE);
-    }
-
-    /** Returns the held-out predictions of the model that {@code --from-scratch} would train. */
-    private List<Prediction> fromScratch(Split split) {
-        List<Choice.Candidate> candidates = DefaultSettings.candidates(corpus, Optional.empty());
-        Choice.Candidate best = candidates.size() == 1
-                ? candidates.get(0)
-                : Choice.preferringFirst(corpus, settings, candidates, (what, done, of) -> {})
-                        .best();
-        return TrainRun.crossValidate(corpus, settings.with(best), split, options);
     }
 
     private static Candidate candidate(String name, boolean isChosen, List<Prediction> predictions) {

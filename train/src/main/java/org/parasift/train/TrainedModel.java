@@ -50,6 +50,8 @@ record TrainedModel(
         manifest.remove(TrainingManifest.SEVERAL_LINES); // it would make clean read each article as one text
         manifest.put("base", baseName);
         manifest.put("calibration", "that of the base model");
+        // A model from scratch has this key, and a program must find it whichever model is saved.
+        manifest.put("provenance.trainer.solver", manifest.getOrDefault("provenance.trainer.trainerType.type", "none"));
         List<String> warnings = new ArrayList<>(dataWarnings(corpus));
         if (split.folds() < 2) {
             warnings.add("all articles form one group, so the scores are those of the model before fine-tuning.");

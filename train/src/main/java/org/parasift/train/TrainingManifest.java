@@ -1,5 +1,6 @@
 package org.parasift.train;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,6 +48,15 @@ final class TrainingManifest {
         SortedMap<String, String> manifest = ofRun(corpus.texts(), split, recipe, trainer, seed);
         manifest.put("scores.macroF1", figure(scores.macroF1()));
         manifest.put("scores.microF1", figure(scores.microF1()));
+        return manifest;
+    }
+
+    /** Returns the entries that list the compared settings of a model from scratch. */
+    static SortedMap<String, String> ofChoice(List<String> tried) {
+        SortedMap<String, String> manifest = new TreeMap<>();
+        for (int i = 0; i < tried.size(); i++) {
+            manifest.put(String.format(Locale.ROOT, "choice.%03d", i + 1), tried.get(i));
+        }
         return manifest;
     }
 

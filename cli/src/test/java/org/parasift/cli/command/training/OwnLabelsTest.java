@@ -140,6 +140,10 @@ class OwnLabelsTest {
                         "\nfrom scratch ",
                         "held-out texts, compared with built-in",
                         "Tribuo's LibLinear");
+        assertThat(ModelFile.read(model()).manifest())
+                .containsKeys("choice.001", "choice.002", "choice.003")
+                .containsEntry("provenance.trainer.solver", "L2R_LR");
+        assertThat(folder.resolve("model.metrics.json")).content().contains("\"choice\" : [", "\"texts+vectors\"");
         assertThat(use("", "clean", EXAMPLES.resolve("news.txt")).err()).doesNotContain("never seen");
         assertThat(use("", "predict", table).err()).doesNotContain("use clean");
 
