@@ -43,6 +43,15 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.cli.command.Verbs;
+import org.parasift.train.CalibrationMethod;
+import org.parasift.train.Choice;
+import org.parasift.train.FineTuneRun;
+import org.parasift.train.ModelSelection;
+import org.parasift.train.MultiLabelRun;
+import org.parasift.train.TrainRun;
+import org.parasift.train.Training;
+import org.parasift.train.TrainingResult;
+import org.parasift.train.TribuoRun;
 
 /** The architecture rules that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -73,6 +82,19 @@ class ArchitectureTest {
         Template.class,
         Topic.class,
         Verdict.class
+    };
+
+    /** The only types of the package {@code train} that the options and the outcome of a run may use. */
+    private static final Class<?>[] TRAINING_VALUES = {
+        CalibrationMethod.class,
+        Choice.class,
+        FineTuneRun.Base.class,
+        ModelSelection.class,
+        MultiLabelRun.Result.class,
+        MultiLabelRun.Tried.class,
+        TrainRun.Progress.class,
+        TrainRun.Result.class,
+        TribuoRun.Result.class
     };
 
     @ArchTest
@@ -107,14 +129,16 @@ class ArchitectureTest {
 
     /**
      * {@code Verbs} is public API, so it stays in the package that the commands depend on although it creates them. The
-     * value types of {@code classify} likewise stay next to the classes that call its internal packages.
+     * value types of {@code classify} likewise stay next to the classes that call its internal packages, and
+     * so do the released records of {@code train}.
      */
     @ArchTest
     static final ArchRule packagesHaveNoCycles = slices().matching("org.parasift.(**)")
             .should()
             .beFreeOfCycles()
             .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"))
-            .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES));
+            .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES))
+            .ignoreDependency(resideInAPackage("org.parasift.train.internal.run"), belongToAnyOf(TRAINING_VALUES));
 
     /** The other tests run on the class path, where a missing export goes unnoticed. */
     @ArchTest
@@ -196,15 +220,28 @@ class ArchitectureTest {
             .should()
             .callMethodWhere(target(nameMatching("valueStream|propertyStream|forEachEntry|asOptional")));
 
+    /** The entry point only passes a user's trainer in, and its model out. */
     @ArchTest
     static final ArchRule trainersLiveInTrainFitOnly = noClasses()
             .that()
+            .doNotBelongToAnyOf(Training.class, TrainingResult.class)
+            .and()
             .resideOutsideOfPackages(
                     "org.parasift.train.fit..", "org.parasift.train.tribuo..", "org.parasift.train.finetune..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "org.tribuo..", "com.oracle.labs..", "de.bwaldvogel.liblinear..", "ml.dmlc.xgboost4j..");
+
+    /** Routing and selection exist once, behind {@code Training}. */
+    @ArchTest
+    static final ArchRule theProgramTrainsThroughTraining = noClasses()
+            .that()
+            .resideInAPackage("org.parasift.cli.command.training")
+            .should()
+            .callMethodWhere(target(owner(resideInAPackage("org.parasift.train")))
+                    .and(target(nameMatching("run|preferringFirst|candidates|defaultCandidates")))
+                    .and(not(target(owner(type(Training.class))))));
 
     @ArchTest
     static final ArchRule formatLibrariesLiveInIoOnly = noClasses()

@@ -25,16 +25,20 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
- * Cross-validates a fine-tuned model and one trained from scratch on the same folds, and writes the better one. This is what
- * {@code parasift train} does by default. Articles that trained the base model are used for training but are not scored.
+ * Cross-validates a fine-tuned model and one trained from scratch on the same folds, and writes the better one.
+ * Articles that trained the base model are used for training but are not scored.
  *
  * <p>For single texts, the fine-tuned model is always written, because one from scratch cannot clean articles.
+ *
+ * <p>Prefer {@link Training}, which does the same for any two labels, and needs no settings.
  */
 public final class FineTuneRun {
     private static final List<String> LABELS = List.of("on-topic", "spam");
@@ -115,15 +119,25 @@ public final class FineTuneRun {
             throw new IllegalArgumentException("fine-tuning requires the labels " + LABELS);
         }
         TrainingOutput.requireFile(settings.output());
+        Outcome.SingleLabel outcome = outcome(corpus, settings, base, options, progress);
+        Result result =
+                new Result(outcome.save(settings.output()), ((Outcome.WithBase) outcome.comparison()).selection());
+        int steps = corpus.plain() ? TableRun.STEPS : STEPS;
+        progress.step("done", steps, steps);
+        return result;
+    }
+
+    /** Trains and compares the candidates, without writing anything. */
+    static Outcome.SingleLabel outcome(
+            Corpus corpus, TrainRun.Settings settings, Base base, LabelOptions options, TrainRun.Progress progress) {
         if (corpus.plain()) {
-            TableRun.Result result = new TableRun(corpus, settings, base.model(), base.name(), options).run(progress);
-            return new Result(result.training(), result.selection());
+            return new TableRun(corpus, settings, base.model(), base.name(), options).run(progress);
         }
         progress.step("fine-tuning", 1, STEPS);
         return new FineTuneRun(corpus, settings, base).run(progress);
     }
 
-    private Result run(TrainRun.Progress progress) throws IOException {
+    private Outcome.SingleLabel run(TrainRun.Progress progress) {
         progress.step("training from scratch", 2, STEPS);
         List<Fold> scratchFolds = new ArrayList<>();
         TrainedModel scratch = TrainRun.train(
@@ -162,14 +176,18 @@ public final class FineTuneRun {
                         TopicSetting.keepsFilter(chosen.model()))
                 .ifPresent(loss -> warnings.add("THIS MODEL LOSES STORY TEXT: it " + loss.describe()
                         + ". Check the labels, or raise --drop-threshold."));
-        TrainRun.Result result = TrainRun.write(
-                corpus, chosen.warned(warnings), settings, json -> completeMetrics(json, scratch, selection));
-        progress.step("done", STEPS, STEPS);
-        return new Result(result, selection);
+        return chosen.warned(warnings)
+                .outcome(
+                        corpus,
+                        settings.columns(),
+                        metrics(chosen, scratch, selection),
+                        new Outcome.WithBase(base.model(), base.name(), selection),
+                        forScratch.isPresent() ? settings.learner(corpus) : tuner::fit);
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
-    private void completeMetrics(ObjectNode json, TrainedModel scratch, ModelSelection selection) {
+    private ObjectNode metrics(TrainedModel chosen, TrainedModel scratch, ModelSelection selection) {
+        ObjectNode json = chosen.metrics();
         if (allKnown) {
             json.remove("decisions");
             json.setAll(scratch.evaluation().toJson());
@@ -177,6 +195,7 @@ public final class FineTuneRun {
         boolean ofTuned = selection.fineTuned() && !allKnown;
         json.put("scoresOf", ofTuned ? ModelSelection.FINE_TUNED : ModelSelection.FROM_SCRATCH);
         selection.writeTo(json.putObject("selection"));
+        return json;
     }
 
     private List<Fold> crossValidate(Split split) {

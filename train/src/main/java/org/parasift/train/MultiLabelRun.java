@@ -1,8 +1,9 @@
 package org.parasift.train;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,8 @@ import org.parasift.train.fit.BinaryRelevance;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /**
@@ -30,9 +33,7 @@ import org.parasift.train.internal.tuning.GuessingCheck;
  * model per label, selects the thresholds by cross-validation, and writes the model with its manifest and metrics. The
  * same data and settings give the same bytes at any thread count.
  *
- * <pre>{@code
- * MultiLabelClassifier classifier = MultiLabelRun.run(Path.of("tags.csv"), Path.of("tags.psm")).classifier();
- * }</pre>
+ * <p>Prefer {@link Training#ofMultiLabel(Path)}, which does the same, and also takes lists and a sentence encoder.
  */
 public final class MultiLabelRun {
     /** The default trainer: a linear SVM. */
@@ -103,7 +104,16 @@ public final class MultiLabelRun {
             Path output,
             TrainRun.Progress progress)
             throws IOException {
-        TrainingOutput files = TrainingOutput.of(output);
+        TrainingOutput.requireFile(output);
+        Result result = outcome(corpus, candidates, seed, progress).save(output);
+        int steps = candidates.size() * result.split().folds() + 1;
+        progress.step("done", steps, steps);
+        return result;
+    }
+
+    /** Trains and scores the model, without writing anything. */
+    static Outcome.MultiLabel outcome(
+            MultiLabelCorpus corpus, List<Choice.Candidate> candidates, long seed, TrainRun.Progress progress) {
         requireLinear(candidates);
         Split split = split(corpus, seed);
         int steps = candidates.size() * split.folds() + 1;
@@ -124,19 +134,23 @@ public final class MultiLabelRun {
         }
         Objects.requireNonNull(best);
         progress.step("fitting on all rows", steps - 1, steps);
-        MultiLabelModel model = fit(corpus, split, best, seed);
-        files.write(
-                model::write,
-                model.manifest(),
-                TrainingOutput.withSplit(best.scores().toJson(), split));
-        progress.step("done", steps, steps);
-        return new Result(
-                MultiLabelClassifier.read(new ByteArrayInputStream(Files.readAllBytes(files.model()))),
+        return new Outcome.MultiLabel(
+                classifier(fit(corpus, split, best, seed)),
                 split,
                 tried,
                 new Tried(best.candidate(), best.scores()),
-                warnings(corpus, best.scores()),
-                List.of(files.model(), files.manifest(), files.metrics()));
+                warnings(corpus, best.scores()));
+    }
+
+    /** Reads the model back from its bytes, so that the classifier is the one that a file would give. */
+    private static MultiLabelClassifier classifier(MultiLabelModel model) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            model.write(bytes);
+            return MultiLabelClassifier.read(new ByteArrayInputStream(bytes.toByteArray()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // streams in memory do not fail
+        }
     }
 
     private static void requireLinear(List<Choice.Candidate> candidates) {

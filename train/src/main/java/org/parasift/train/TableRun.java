@@ -1,6 +1,6 @@
 package org.parasift.train;
 
-import java.io.IOException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +21,7 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
@@ -35,11 +36,9 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
     private static final double NOTABLE = 0.02;
 
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
-    private static final int STEPS = 5;
+    static final int STEPS = 5;
 
-    record Result(TrainRun.Result training, ModelSelection selection) {}
-
-    Result run(TrainRun.Progress progress) throws IOException {
+    Outcome.SingleLabel run(TrainRun.Progress progress) {
         Split split = settings.split(corpus);
         progress.step("fine-tuning", 1, STEPS);
         FineTuner tuner = new FineTuner(base, settings.seed());
@@ -50,12 +49,9 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
         List<Prediction> ofTuned = thresholds.predictions();
 
         progress.step("training from scratch", 3, STEPS);
-        List<Choice.Candidate> candidates = DefaultSettings.candidates(corpus, Optional.empty());
-        Optional<Choice> choice = candidates.size() == 1
-                ? Optional.empty()
-                : Optional.of(Choice.preferringFirst(corpus, settings, candidates, (what, done, of) -> {}));
-        TrainRun.Settings best = settings.with(choice.map(Choice::best).orElse(candidates.get(0)));
-        List<Prediction> ofScratch = TrainRun.crossValidate(corpus, best, split, options);
+        Candidates.Selected scratch = Candidates.defaults(corpus).select(corpus, settings, (what, done, of) -> {});
+        Optional<Choice> choice = scratch.choice();
+        List<Prediction> ofScratch = TrainRun.crossValidate(corpus, settings.with(scratch.best()), split, options);
         List<Example> rows = ofTuned.stream().map(Prediction::example).toList();
         List<Prediction> ofBase = Fold.of(base, corpus.labels(), rows).predictions();
 
@@ -78,13 +74,11 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
                         evaluation,
                         ofTuned)
                 .warned(warnings(ofTuned, ofScratch, ofBase));
-        TrainRun.Result result = TrainRun.write(corpus, trained, settings, json -> {
-            json.put("scoresOf", ModelSelection.FINE_TUNED);
-            selection.writeTo(json.putObject("selection"));
-            choice.ifPresent(made -> made.writeTo(json.putArray("choice")));
-        });
-        progress.step("done", STEPS, STEPS);
-        return new Result(result, selection);
+        ObjectNode metrics = trained.metrics().put("scoresOf", ModelSelection.FINE_TUNED);
+        selection.writeTo(metrics.putObject("selection"));
+        choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
+        return trained.outcome(
+                corpus, settings.columns(), metrics, new Outcome.WithBase(base, baseName, selection), tuner::fitTexts);
     }
 
     private ThresholdChoice crossValidate(

@@ -5,19 +5,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelFile;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Weighting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Evaluation;
@@ -25,15 +24,17 @@ import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.ExtractedRows;
+import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
  * Trains a linear model from scratch: reads labelled data, cross-validates, fits on all rows, and writes the model with its
  * manifest and metrics. Prints nothing. The same settings and data give the same bytes on any machine.
  *
- * @see FineTuneRun
+ * <p>Prefer {@link Training}, which selects the method and its settings. The defaults of this class suit only large data.
  */
 public final class TrainRun {
     /** The manifest key for the number of single texts with several lines; absent if that is less than a tenth of them. */
@@ -105,6 +106,11 @@ public final class TrainRun {
         /** Returns the recipe, or the default for the data. */
         FeatureRecipe recipeFor(Corpus corpus) {
             return recipe.orElseGet(() -> usualRecipe(corpus.plain()));
+        }
+
+        /** Returns a function that fits a model to some rows of the corpus. */
+        Function<List<Example>, Model> learner(Corpus corpus) {
+            return rows -> Fitter.fit(rows, recipeFor(corpus), trainer, seed);
         }
 
         LinearTraining training(Corpus corpus, Split split, ExtractedRows rows) {
@@ -184,16 +190,40 @@ public final class TrainRun {
             Corpus data, Settings settings, Optional<Choice> choice, LabelOptions options, Progress progress)
             throws IOException {
         TrainingOutput.requireFile(settings.output());
-        Corpus corpus = data.trainable();
+        Outcome.SingleLabel outcome = outcome(data.trainable(), settings, choice, options, Optional.empty(), progress);
+        Result result = outcome.save(settings.output());
+        int steps = outcome.split().folds() + 3;
+        progress.step("done", steps, steps);
+        return result;
+    }
+
+    /** Trains with the best of some candidates, and also scores it on unseen sites. */
+    static Outcome.SingleLabel outcome(
+            Corpus corpus, Settings settings, Candidates.Selected selected, LabelOptions options, Progress progress) {
+        Settings best = settings.with(selected.best());
+        return outcome(corpus, best, selected.choice(), options, onUnseenSites(corpus, best, options), progress);
+    }
+
+    private static Outcome.SingleLabel outcome(
+            Corpus corpus,
+            Settings settings,
+            Optional<Choice> choice,
+            LabelOptions options,
+            Optional<Scores> unseenSites,
+            Progress progress) {
         List<String> tried = choice.map(Choice::lines).orElse(List.of());
         TrainedModel trained = train(
                 corpus, settings, options, tried, progress, fold -> progress.fold(fold.model(), fold.predictions()));
         int steps = trained.split().folds() + 3;
         progress.step("writing", steps - 1, steps);
-        Result result = write(
-                corpus, trained, settings, json -> choice.ifPresent(made -> made.writeTo(json.putArray("choice"))));
-        progress.step("done", steps, steps);
-        return result;
+        ObjectNode metrics = trained.metrics();
+        choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
+        return trained.outcome(
+                corpus,
+                settings.columns(),
+                metrics,
+                new Outcome.AmongSettings(choice, unseenSites),
+                settings.learner(corpus));
     }
 
     static TrainedModel train(
@@ -246,31 +276,5 @@ public final class TrainRun {
     static List<Prediction> crossValidate(Corpus corpus, Settings settings, Split split, LabelOptions options) {
         return settings.training(corpus, split, new ExtractedRows(corpus.counted(), settings.recipeFor(corpus)))
                 .crossValidate(options);
-    }
-
-    /** Writes the model, its manifest and its metrics. */
-    static Result write(Corpus corpus, TrainedModel trained, Settings settings, Consumer<ObjectNode> moreMetrics)
-            throws IOException {
-        SortedMap<String, String> manifest =
-                TrainingColumns.addTo(trained.model().manifest(), settings.columns());
-        Model model = trained.model().withManifest(manifest);
-        if (manifest.containsKey("base")) {
-            // The sketches of the base model's thousands of articles stay in the model file.
-            manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());
-        }
-        ObjectNode metrics = TrainingOutput.metrics(trained.evaluation(), trained.split());
-        moreMetrics.accept(metrics);
-        TrainingOutput files = TrainingOutput.of(settings.output());
-        files.write(out -> ModelFile.write(model, out), manifest, metrics);
-        return new Result(
-                corpus,
-                trained.split(),
-                trained.evaluation(),
-                trained.predictions(),
-                model,
-                trained.checked().warnings(),
-                files.model(),
-                files.manifest(),
-                files.metrics());
     }
 }

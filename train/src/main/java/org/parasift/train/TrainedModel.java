@@ -1,14 +1,18 @@
 package org.parasift.train;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
@@ -17,6 +21,9 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** A model and its cross-validation, before anything is written. */
@@ -68,8 +75,25 @@ record TrainedModel(
         return new TrainedModel(split, evaluation, predictions, model, all);
     }
 
+    /** Completes the run with the columns of its data, and with the warnings about its scores. */
+    Outcome.SingleLabel outcome(
+            Corpus corpus,
+            CsvColumns columns,
+            ObjectNode metrics,
+            Outcome.Comparison comparison,
+            Function<List<Example>, Model> learner) {
+        Model complete = model.withManifest(TrainingColumns.addTo(model.manifest(), columns));
+        return new Outcome.SingleLabel(
+                corpus, split, evaluation, predictions, complete, checked().warnings(), metrics, comparison, learner);
+    }
+
+    /** Returns the scores and folds, as the metrics file has them. */
+    ObjectNode metrics() {
+        return TrainingOutput.metrics(evaluation, split);
+    }
+
     /** Returns a copy that warns first if its held-out predictions are no better than guesses, or mostly miss a label. */
-    TrainedModel checked() {
+    private TrainedModel checked() {
         if (evaluation.onTrainingData()) {
             return this;
         }

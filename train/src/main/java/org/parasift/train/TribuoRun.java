@@ -18,6 +18,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.tuning.GuessingCheck;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.parasift.train.tribuo.internal.TribuoFit;
@@ -25,6 +26,8 @@ import org.parasift.train.tribuo.internal.TribuoFit;
 /**
  * Cross-validates any Tribuo classification trainer on the folds that {@link TrainRun} uses, trains it on all rows, and saves
  * the model in Tribuo's protobuf format.
+ *
+ * <p>Prefer {@link Training}, which also takes a trainer as an object, and exports its model to {@code .psm} if it can.
  */
 public final class TribuoRun {
     private TribuoRun() {}
@@ -43,6 +46,11 @@ public final class TribuoRun {
      * @throws InputException if the data cannot be cross-validated or the trainer fails
      */
     public static Result run(Corpus data, TrainRun.Settings settings, TrainRun.Progress progress) throws IOException {
+        return outcome(data, settings, progress).save(settings.output());
+    }
+
+    /** Trains and scores the model, without writing anything. */
+    static Outcome.Tribuo outcome(Corpus data, TrainRun.Settings settings, TrainRun.Progress progress) {
         if (!(settings.trainer() instanceof TrainerSpec.Configured configured)) {
             throw new IllegalArgumentException("trainer " + settings.trainer() + " (expected a Tribuo configuration)");
         }
@@ -80,9 +88,7 @@ public final class TribuoRun {
                 TrainingManifest.of(corpus, split, evaluation, recipe, configured, settings.seed());
         manifest.put("calibration", "none");
         manifest.putAll(model.provenance());
-        TrainingOutput files = TrainingOutput.ofTribuo(settings.output());
-        files.write(model::write, manifest, TrainingOutput.metrics(evaluation, split));
-        return new Result(split, evaluation, warnings, List.of(files.model(), files.manifest(), files.metrics()));
+        return new Outcome.Tribuo(model, split, evaluation, warnings, manifest);
     }
 
     private static FeatureRecipe recipe(Corpus corpus, TrainRun.Settings settings, List<String> warnings) {

@@ -1,13 +1,17 @@
 /**
- * Trains models from labelled data. {@link org.parasift.train.TrainRun} trains a linear model from scratch: it reads and splits
- * the data ({@code train.corpus}), cross-validates ({@code LinearTraining}, {@code train.eval}), fits on all rows
- * ({@code train.fit}) and writes the model with its manifest ({@code TrainingOutput}). {@link org.parasift.train.FineTuneRun} compares that model with a
- * fine-tuned one ({@code train.finetune}). {@link org.parasift.train.Choice} selects among trainers and recipes, and
- * {@code CalibrationChoice} among calibration methods.
+ * Trains models from labelled data. Start with {@link org.parasift.train.Training}, which returns a {@link
+ * org.parasift.train.TrainingResult}.
  *
- * <p>{@link org.parasift.train.SingleLabelRun} trains a text classifier with the default settings. {@link
- * org.parasift.train.MultiLabelRun} trains one with several labels per text: {@code MultiLabelValidation} cross-validates
- * it, and {@code MultiLabelCalibration} selects its thresholds.
+ * <p>{@code internal.run.Route} selects the method, and {@code Routes} runs it:
+ *
+ * <ul>
+ *   <li>{@link org.parasift.train.TrainRun} trains from scratch. {@code Candidates} lists the settings, {@link
+ *       org.parasift.train.Choice} selects among them, and {@code LinearTraining} cross-validates, calibrates and fits.
+ *   <li>{@link org.parasift.train.FineTuneRun} fine-tunes on articles ({@code train.finetune}), and {@code TableRun} on
+ *       single texts.
+ *   <li>{@link org.parasift.train.MultiLabelRun} trains with several labels per text.
+ *   <li>{@link org.parasift.train.TribuoRun} trains a model that stays in Tribuo's format.
+ * </ul>
  */
 @NullMarked
 package org.parasift.train;

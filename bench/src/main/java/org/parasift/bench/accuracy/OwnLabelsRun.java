@@ -19,24 +19,22 @@ import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.features.VectorTable;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.train.Choice;
-import org.parasift.train.DefaultSettings;
-import org.parasift.train.TrainRun;
+import org.parasift.train.Training;
+import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.encoder.EncoderCandidates;
-import org.parasift.train.internal.tuning.LabelOptions;
+import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.markup.JsonLines;
 
 /** Compares the default run of {@code train} with a sentence encoder, on sets that people labelled for their own research. */
 final class OwnLabelsRun {
     private static final int FEW_ROWS = 100;
     private static final int TIMED_TEXTS = 100;
-    private static final TrainRun.Progress SILENT = (what, done, of) -> {};
 
     private final Path encoderFolder;
     private final Path model;
@@ -108,20 +106,26 @@ final class OwnLabelsRun {
     /** Trains both systems, and leaves the default one in the model file. */
     private Result compare(Corpus train, List<Example> test, SentenceEncoder encoder) throws IOException {
         encoder.fit(texts(train.counted()), (done, total) -> {});
-        TrainRun.Settings settings = TrainRun.Settings.of(model, model);
-        List<Choice.Candidate> usual = DefaultSettings.candidates(train, Optional.empty());
-        Choice.Candidate chosen = Choice.preferringFirst(train, settings, EncoderCandidates.of(train, encoder), SILENT)
-                .best();
-        double withEncoder = macroF1(train, settings.with(chosen), test);
-        Choice.Candidate plain =
-                Choice.preferringFirst(train, settings, usual, SILENT).best();
+        Training withEncoder = Training.of(train).fromScratch();
+        withEncoder.options().vectors = Optional.of(VectorTable.ofEncoder(encoder));
+        TrainingResult encoded = withEncoder.run();
+        TrainingResult plain = Training.of(train).fromScratch().run();
+        plain.save(model);
         return new Result(
-                train.counted().size(), macroF1(train, settings.with(plain), test), withEncoder, chosen.name());
+                train.counted().size(), macroF1(plain.model(), test), macroF1(encoded.model(), test), recipe(encoded));
     }
 
-    private static double macroF1(Corpus train, TrainRun.Settings settings, List<Example> test) throws IOException {
-        Model trained = TrainRun.run(train, settings, Optional.empty(), LabelOptions.DEFAULT, SILENT)
-                .model();
+    /** Returns the name of the recipe that a run from scratch has selected. */
+    private static String recipe(TrainingResult result) {
+        Outcome.Comparison comparison = ((Outcome.SingleLabel) result.outcome()).comparison();
+        return ((Outcome.AmongSettings) comparison)
+                .choice()
+                .orElseThrow()
+                .best()
+                .name();
+    }
+
+    private static double macroF1(Model trained, List<Example> test) {
         List<String> labels = Stream.concat(
                         trained.labels().stream(), test.stream().map(Example::label))
                 .distinct()

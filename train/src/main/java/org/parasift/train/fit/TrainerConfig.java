@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -60,6 +61,12 @@ public final class TrainerConfig {
                 Path.of("cost=" + cost),
                 () -> new LibLinearClassificationTrainer(
                         new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, TOLERANCE));
+    }
+
+    /** Wraps a trainer that a program has created. It fits one model at a time, each from an invocation count of 0. */
+    public static TrainerConfig of(Trainer<Label> trainer) {
+        Objects.requireNonNull(trainer, "trainer");
+        return new TrainerConfig(Path.of("instance"), () -> trainer);
     }
 
     /**
@@ -144,7 +151,7 @@ public final class TrainerConfig {
     }
 
     /**
-     * Trains a model with a new instance of the trainer, so the result does not depend on earlier calls.
+     * Trains a model. The result does not depend on earlier calls.
      *
      * @throws InputException if the trainer rejects the data or its settings
      */
@@ -155,7 +162,13 @@ public final class TrainerConfig {
         svm.svm_set_print_string_function(progress -> {}); // LibSVM writes to standard output
         Trainer<Label> trainer = trainers.get();
         try {
-            return trainer.train(dataset);
+            // A trainer from a program serves all folds, and its random numbers depend on its earlier calls.
+            synchronized (trainer) {
+                if (trainer.getInvocationCount() != 0) {
+                    trainer.setInvocationCount(0);
+                }
+                return trainer.train(dataset);
+            }
         } catch (RuntimeException e) {
             throw failure(file, "training failed", e, "a classification trainer and settings that suit the data");
         }

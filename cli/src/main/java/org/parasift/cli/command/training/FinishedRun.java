@@ -1,54 +1,86 @@
 package org.parasift.cli.command.training;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.parasift.cli.internal.LabelAgreementText;
 import org.parasift.cli.output.Console;
+import org.parasift.cli.output.TrainingText;
+import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.LearningCurve;
 import org.parasift.train.report.Report;
 
 /**
- * A finished run of {@code train}.
+ * Describes a run of {@code train} whose model gives each row one label.
  *
- * @param summary the text to print before the next command
- * @param brief what a terminal gets instead, if the summary would scroll the result off the screen
- * @param learner repeats the fit on fewer rows, for the learning curve
+ * @param result the outcome as it was saved
+ * @param from the data
+ * @param toFile false if the model goes to standard output
  */
-record FinishedRun(
-        TrainRun.Result result,
-        String summary,
-        Optional<String> brief,
-        LearningCurve.Learner learner,
-        Optional<ModelSelection> selection) {
+record FinishedRun(Outcome.SingleLabel outcome, TrainRun.Result result, Path from, boolean toFile) {
+    boolean isFineTuned() {
+        return selection().filter(ModelSelection::fineTuned).isPresent();
+    }
+
+    private Optional<ModelSelection> selection() {
+        return outcome.comparison() instanceof Outcome.WithBase compared
+                ? Optional.of(compared.selection())
+                : Optional.empty();
+    }
+
     /** Prints the results, which end with the line that says how to use the model. */
-    void print(Console console, String next, boolean resultOnStandardOutput) throws IOException {
-        if (brief.isPresent()) {
-            boolean isBrief = Headline.isOnTerminal(console, resultOnStandardOutput);
-            console.describe((isBrief ? brief.get() : summary) + next, resultOnStandardOutput);
-        } else {
+    void print(Console console, EncoderTraining encoder, List<String> reading, boolean reportOnStandardOutput)
+            throws IOException {
+        boolean resultOnStandardOutput = !toFile || reportOnStandardOutput;
+        String next = toFile ? TrainingText.nextCommand(result, reading) : "";
+        if (outcome.comparison() instanceof Outcome.WithBase compared) {
+            FineTuneRun.Result run = new FineTuneRun.Result(result, compared.selection());
+            // On a terminal, the details would scroll the result off the screen.
+            String summary = Headline.isOnTerminal(console, resultOnStandardOutput)
+                    ? TrainingText.brief(run, from, toFile)
+                    : TrainingText.details(run, from, toFile);
+            String ending = result.corpus().plain() ? "" : ownLabels(compared);
+            console.describe(summary + ending + next, resultOnStandardOutput);
+        } else if (outcome.comparison() instanceof Outcome.AmongSettings compared) {
+            String summary = TrainingText.details(result, compared.choice(), compared.unseenSites(), from, toFile)
+                    + encoder.summary(result.model().recipe());
             new Headline(Headline.scores(result.evaluation().scores()), result.warnings(), next)
                     .print(console, summary + next, resultOnStandardOutput);
         }
     }
 
+    /** Says which labels the saved model follows, and how to improve it further. */
+    private String ownLabels(Outcome.WithBase start) {
+        LabelAgreement before = new LabelAgreement(start.base(), result.corpus().counted());
+        LabelAgreement after =
+                new LabelAgreement(result.model(), result.corpus().counted());
+        if (before.isComplete() && after.isComplete()) {
+            return "next      " + start.baseName()
+                    + " follows every label already; label articles that it gets wrong, with parasift label\n";
+        }
+        return LabelAgreementText.of(after, before, start.baseName())
+                + "next      to do better on new articles, label more of them with parasift label\n";
+    }
+
     /** Computes the learning curve, unless the base model was trained on all articles. */
-    Optional<LearningCurve> learningCurve(Console console, TrainRun.Settings settings, Findings findings) {
+    Optional<LearningCurve> learningCurve(Console console, boolean bySite, long seed, Findings findings) {
         if (result.evaluation().onTrainingData()) {
             return Optional.empty();
         }
         console.say("learning curve");
-        long seed = settings.seed();
         Set<String> known = Set.copyOf(result.evaluation().leaked());
         Corpus unseen = result.corpus().without(known);
-        Split split = known.isEmpty()
-                ? result.split()
-                : settings.bySite() ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
-        return Optional.of(findings.learningCurve(unseen, split, learner, seed));
+        Split split = known.isEmpty() ? result.split() : bySite ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
+        return Optional.of(findings.learningCurve(unseen, split, outcome.learner()::apply, seed));
     }
 
     /** Renders the HTML report. */
@@ -65,7 +97,7 @@ record FinishedRun(
                         curve,
                         result.warnings(),
                         command,
-                        selection)
+                        selection())
                 .html();
     }
 }

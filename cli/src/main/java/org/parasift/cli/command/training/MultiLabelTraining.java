@@ -1,21 +1,17 @@
 package org.parasift.cli.command.training;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.MultiLabelText;
-import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.train.Choice;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Option;
 
-/** The options and the implementation of {@code train --multi-label}. */
+/** The options and the output of {@code train --multi-label}. */
 final class MultiLabelTraining {
     /** The options of {@code train} that do not apply. */
     static final List<String> CONFLICTS = List.of(
@@ -54,53 +50,20 @@ final class MultiLabelTraining {
         return separator;
     }
 
-    /** Trains a model, writes it to a file or, as -, to standard output, and prints the summary. */
-    void run(
+    /** Prints the summary of a run. */
+    void print(
             Console console,
+            MultiLabelRun.Result result,
             MultiLabelCorpus corpus,
-            List<Choice.Candidate> candidates,
             EncoderTraining encoder,
-            long seed,
-            Path output,
-            List<String> reading)
+            List<String> reading,
+            boolean toFile)
             throws IOException {
-        if (!OptionValues.isDash(output)) {
-            MultiLabelRun.Result result = train(console, corpus, candidates, seed, output);
-            List<String> options = new ArrayList<>(reading);
-            options.addAll(
-                    separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
-            describe(
-                    console,
-                    result,
-                    corpus,
-                    encoder,
-                    TrainingText.nextCommand("predict", result.files().get(0), options));
-            return;
-        }
-        try (TemporaryModel file = TemporaryModel.create()) {
-            MultiLabelRun.Result result = train(console, corpus, candidates, seed, file.path());
-            describe(console, result, corpus, encoder, "");
-            console.out().write(Files.readAllBytes(file.path()));
-            console.out().flush();
-        }
-    }
-
-    private static MultiLabelRun.Result train(
-            Console console, MultiLabelCorpus corpus, List<Choice.Candidate> candidates, long seed, Path output)
-            throws IOException {
-        try (ProgressBar bar = new ProgressBar(console, false)) {
-            return MultiLabelRun.run(corpus, candidates, seed, output, (what, done, of) -> {
-                if (done < of) {
-                    bar.step((double) done / of, what);
-                }
-            });
-        }
-    }
-
-    private static void describe(
-            Console console, MultiLabelRun.Result result, MultiLabelCorpus corpus, EncoderTraining encoder, String next)
-            throws IOException {
-        boolean toFile = !next.isEmpty();
+        List<String> options = new ArrayList<>(reading);
+        options.addAll(
+                separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
+        String next =
+                toFile ? TrainingText.nextCommand("predict", result.files().get(0), options) : "";
         String details = MultiLabelText.details(result, corpus, toFile)
                 + encoder.summary(result.classifier().recipe());
         new Headline(Headline.scores(result.chosen().scores()), result.warnings(), next)

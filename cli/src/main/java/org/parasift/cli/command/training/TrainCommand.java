@@ -1,6 +1,8 @@
 package org.parasift.cli.command.training;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +20,18 @@ import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.VectorTable;
 import org.parasift.train.CalibrationMethod;
-import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
+import org.parasift.train.Training;
+import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.BinaryRelevance;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.Route;
+import org.parasift.train.internal.run.TrainingOptions;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
@@ -38,7 +45,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Parses the options of {@code train} and passes control to the {@code *Training} class of the selected mode. */
+/** Parses the options of {@code train}, passes them to {@link Training}, and prints the result. */
 @Command(
         name = "train",
         header = "Trains a model on labelled data.",
@@ -207,7 +214,8 @@ public final class TrainCommand extends BaseCommand {
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
         openEncoder();
         if (multiLabel.isSelected()) {
-            trainMultiLabel();
+            checkMultiLabel();
+            train(from, output("parasift.psm"));
             return;
         }
         check(given(List.of("--label-separator")).isEmpty(), "--label-separator requires --multi-label");
@@ -222,13 +230,7 @@ public final class TrainCommand extends BaseCommand {
         }
         check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
         Path to = output("parasift.psm");
-        if (TribuoTraining.applies(candidates.all(), to)) {
-            trainTribuo(from, to);
-        } else if (modelOut) {
-            trainToStandardOutput(from);
-        } else {
-            train(from, to);
-        }
+        train(from, Route.staysInTribuoFormat(method()) ? checkTribuo(to) : to);
     }
 
     private void openEncoder() {
@@ -267,27 +269,21 @@ public final class TrainCommand extends BaseCommand {
         }
     }
 
-    private void trainMultiLabel() throws IOException {
+    private void checkMultiLabel() {
         check(data != null, "--multi-label requires DATA");
         Optional<String> conflict = given(MultiLabelTraining.CONFLICTS);
         check(conflict.isEmpty(), conflict.orElse("") + " cannot be combined with --multi-label");
         check(
-                candidates.all().stream().allMatch(candidate -> BinaryRelevance.supports(candidate.trainer())),
+                method().trainers.stream().allMatch(BinaryRelevance::supports),
                 "--multi-label requires a linear trainer");
-        MultiLabelCorpus corpus = columns.readMultiLabel(console, Objects.requireNonNull(data), multiLabel.separator());
-        multiLabel.run(
-                console,
-                corpus,
-                candidates.all(corpus, vectors(corpus.texts())),
-                encoder,
-                seed,
-                output("parasift.psm"),
-                columns.forFilesLike(Objects.requireNonNull(data), false));
     }
 
-    private void trainTribuo(Path from, Path to) throws IOException {
+    /** Rejects the options that Tribuo's format does not support, and returns the name of the model file. */
+    private Path checkTribuo(Path to) throws IOException {
         String conflict = "a model saved in Tribuo's format does not support ";
-        check(candidates.all().size() == 1, conflict + "comparing several trainers or recipes in one run");
+        check(
+                method().trainers.size() == 1 && method().recipes.size() <= 1,
+                conflict + "comparing several trainers or recipes in one run");
         check(given(List.of("--drop-label")).isEmpty(), conflict + "--drop-label");
         check(base.encoder().isEmpty(), conflict + "--encoder");
         check(compact == 0, conflict + "--compact");
@@ -299,29 +295,7 @@ public final class TrainCommand extends BaseCommand {
         Path file = TribuoTraining.file(to);
         String replaced = file.equals(to) ? "" : guard.conflict(file).orElse("");
         check(replaced.isEmpty(), file + " would overwrite " + replaced + " (choose another name)");
-        Corpus corpus = columns.readForTraining(console, from);
-        TribuoTraining.run(console, corpus, vectors.read(console, corpus.articles()), settings(from, file));
-    }
-
-    private void trainToStandardOutput(Path from) throws IOException {
-        try (TemporaryModel file = TemporaryModel.create()) {
-            ModelOption.write(console, train(from, file.path()), Path.of("-"));
-        }
-    }
-
-    private TrainRun.Settings settings(Path from, Path to) {
-        List<Choice.Candidate> tried = candidates.all();
-        return new TrainRun.Settings(
-                from,
-                columns.columns(),
-                columns.lenient(),
-                tried.get(0).recipe(),
-                tried.get(0).trainer(),
-                seed,
-                heldOut == HeldOutGroup.SITE,
-                compact,
-                calibration,
-                to);
+        return file;
     }
 
     private Path output(String name) {
@@ -330,59 +304,104 @@ public final class TrainCommand extends BaseCommand {
                 : TrainingText.near(console.root().resolve("model").resolve(name));
     }
 
-    private Model train(Path from, Path to) throws IOException {
-        boolean toFile = !OptionValues.isDash(output);
-        TrainRun.Settings settings;
-        FinishedRun run;
-        Findings findings = new Findings();
-        try (ProgressBar bar = new ProgressBar(console, false)) {
-            TrainRun.Progress progress = new Watch(bar, report.isWanted() ? findings : null);
-            progress.step("reading", 0, 1);
-            Corpus corpus = columns.readForTraining(console, from);
-            settings = settings(from, to); // after reading, which may choose the columns
-            CrossValidatedTraining training =
-                    new CrossValidatedTraining(corpus, settings, labelOptions(corpus), progress, toFile);
-            Optional<VectorTable> table = vectors(corpus);
-            bar.restart(); // the time of encoding says nothing about the time that is left
-            run = fineTunes(corpus)
-                    ? training.fineTune(console, base)
-                    : training.fromScratch(candidates, table, encoder);
+    private void train(Path from, Path to) throws IOException {
+        if (!OptionValues.isDash(to)) {
+            TrainingOutput.requireFile(to);
+            train(from, to, true);
+            return;
         }
-        List<String> reading =
-                columns.forFilesLike(settings.data(), !run.result().corpus().plain());
-        String next = toFile ? TrainingText.nextCommand(run.result(), reading) : "";
-        run.print(console, next, !toFile || report.instead());
-        if (report.isWanted()) {
-            Optional<LearningCurve> curve =
-                    noLearningCurve ? Optional.empty() : run.learningCurve(console, settings, findings);
-            report.write(console, run.report(findings, curve, ReportOption.command(spec)));
+        try (TemporaryModel file = TemporaryModel.create()) {
+            train(from, file.path(), false);
+            console.out().write(Files.readAllBytes(file.path()));
         }
-        return run.result().model();
     }
 
-    /** Articles of on-topic and spam get no label thresholds, because their model is for cleaning. */
-    private LabelOptions labelOptions(Corpus corpus) {
-        boolean isForCleaning = !corpus.plain() && FineTuneRun.supports(corpus);
+    private void train(Path from, Path to, boolean toFile) throws IOException {
+        Findings findings = new Findings();
+        Corpus corpus;
+        MultiLabelCorpus severalLabels = null;
+        TrainingResult result;
+        try (ProgressBar bar = new ProgressBar(console, false)) {
+            bar.step(0, "reading");
+            if (multiLabel.isSelected()) {
+                severalLabels = columns.readMultiLabel(console, from, multiLabel.separator());
+            }
+            corpus = severalLabels == null ? columns.readForTraining(console, from) : severalLabels.texts();
+            Training training = severalLabels == null ? Training.of(corpus) : Training.ofMultiLabel(severalLabels);
+            configure(training, corpus);
+            training.options().progress = new Watch(bar, report.isWanted() ? findings : null);
+            bar.restart(); // the time of encoding says nothing about the time that is left
+            result = training.run();
+        }
+        List<String> reading = columns.forFilesLike(from, !corpus.plain());
+        if (result.outcome() instanceof Outcome.MultiLabel outcome) {
+            multiLabel.print(
+                    console, outcome.save(to), Objects.requireNonNull(severalLabels), encoder, reading, toFile);
+        } else if (result.outcome() instanceof Outcome.Tribuo outcome) {
+            TribuoTraining.print(console, corpus, from, method().trainers.get(0), outcome.save(to));
+        } else if (result.outcome() instanceof Outcome.SingleLabel outcome) {
+            finish(new FinishedRun(outcome, outcome.save(to), from, toFile), reading, findings);
+        }
+    }
+
+    /** Passes the options on, after the data has been read, which may choose the columns. */
+    private void configure(Training training, Corpus corpus) throws IOException {
+        TrainingOptions options = training.seed(seed).options();
+        addMethod(options);
+        options.columns = columns.columns();
+        options.bySite = heldOut == HeldOutGroup.SITE;
+        options.maxFeatures = compact;
+        options.calibration = calibration;
+        options.fineTuningOption = given(BASE_OPTIONS);
+        options.scratchOption = scratchOption();
+        options.base = this::readBase;
         try {
-            return base.labelOptions(corpus.labels(), candidates.isDefault() && !isForCleaning);
+            LabelOptions labels = base.labelOptions(corpus.labels(), true);
+            options.dropLabels = labels.dropLabels();
+            options.mostProbable = !labels.choosesThresholds();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), corpus.file() + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Decides whether to fine-tune, and rejects the options of fine-tuning if the data does not allow it. */
-    private boolean fineTunes(Corpus corpus) {
-        Optional<String> tuning = given(BASE_OPTIONS);
-        if (tuning.isPresent() && !FineTuneRun.supports(corpus)) {
-            throw corpus.invalid(
-                    (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
-                    "the labels on-topic and spam, which " + tuning.get() + " requires");
-        }
-        if (base.encoder().isPresent() && !fromScratch && FineTuneRun.supports(corpus)) {
+        options.vectors = vectors(corpus);
+        if (base.encoder().isPresent() && !fromScratch && !multiLabel.isSelected() && FineTuneRun.supports(corpus)) {
             console.complain(
                     "--encoder trains from scratch; to clean articles, omit it, which fine-tunes the built-in model");
         }
-        return scratchOption().isEmpty() && FineTuneRun.supports(corpus);
+    }
+
+    /** Returns the options that can be checked before the data is read. */
+    private TrainingOptions method() {
+        TrainingOptions options = new TrainingOptions();
+        addMethod(options);
+        return options;
+    }
+
+    private void addMethod(TrainingOptions options) {
+        candidates.addTo(options);
+        options.tribuoFormat = String.valueOf(output).endsWith(TribuoTraining.SUFFIX);
+    }
+
+    private FineTuneRun.Base readBase() {
+        try {
+            String name = String.valueOf(Path.of(base.shown()).getFileName());
+            return new FineTuneRun.Base(base.readNews(console), name, Seeds.articles(console));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void finish(FinishedRun run, List<String> reading, Findings findings) throws IOException {
+        if (base.hasDropThreshold() && !run.isFineTuned()) {
+            console.complain("--drop-threshold was not stored, because a linear model was selected over the fine-tuned"
+                    + " one; pass it to clean instead");
+        }
+        run.print(console, encoder, reading, report.instead());
+        if (report.isWanted()) {
+            Optional<LearningCurve> curve = noLearningCurve
+                    ? Optional.empty()
+                    : run.learningCurve(console, heldOut == HeldOutGroup.SITE, seed, findings);
+            report.write(console, run.report(findings, curve, ReportOption.command(spec)));
+        }
     }
 
     private Optional<String> scratchOption() {

@@ -50,6 +50,10 @@ public final class TribuoFit {
         return new MinimumCardinalityDataset<>(dataset, Math.min(minimum, dataset.size()));
     }
 
+    public Model<Label> model() {
+        return model;
+    }
+
     /** Returns whether rare features were removed before training. */
     public boolean isPruned() {
         return pruned;

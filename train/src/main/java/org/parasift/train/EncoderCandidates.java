@@ -1,4 +1,4 @@
-package org.parasift.train.internal.encoder;
+package org.parasift.train;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,19 +10,15 @@ import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
 import org.parasift.features.Weighting;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.train.Choice;
-import org.parasift.train.DefaultSettings;
-import org.parasift.train.MultiLabelRun;
-import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 
 /** Lists the settings that a run with a sentence encoder compares: the encoder with words, alone, and then the usual ones. */
-public final class EncoderCandidates {
+final class EncoderCandidates {
     /** The suffix of a recipe's name that says that it also reads the encoder. */
-    public static final String WITH_ENCODER = "+encoder";
+    static final String WITH_ENCODER = "+encoder";
 
     private static final int COST_ALONE = 3;
     private static final int COST_WITH_WORDS = 10;
@@ -41,14 +37,14 @@ public final class EncoderCandidates {
     private EncoderCandidates() {}
 
     /** Lists the candidates for {@link Choice#preferringFirst}. */
-    public static List<Choice.Candidate> of(Corpus corpus, SentenceEncoder encoder) {
+    static List<Choice.Candidate> of(Corpus corpus, SentenceEncoder encoder) {
         return Stream.concat(
                         withEncoder(corpus, encoder, 1), DefaultSettings.candidates(corpus, Optional.empty()).stream())
                 .toList();
     }
 
     /** Lists the candidates for {@link MultiLabelRun}. */
-    public static List<Choice.Candidate> of(MultiLabelCorpus corpus, SentenceEncoder encoder) {
+    static List<Choice.Candidate> of(MultiLabelCorpus corpus, SentenceEncoder encoder) {
         return Stream.concat(
                         withEncoder(corpus.texts(), encoder, corpus.labels().size()),
                         MultiLabelRun.defaultCandidates(corpus).stream())

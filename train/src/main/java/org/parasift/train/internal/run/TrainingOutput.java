@@ -1,9 +1,10 @@
-package org.parasift.train;
+package org.parasift.train.internal.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedMap;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
@@ -12,7 +13,7 @@ import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.JsonWriter;
 
 /** The files of a training run. The manifest and metrics are named after the model, so that models can share a folder. */
-record TrainingOutput(Path model, Path manifest, Path metrics) {
+public record TrainingOutput(Path model, Path manifest, Path metrics) {
     /** Names the files of a {@code .psm} model, such as {@code topics.manifest.json} for {@code topics.psm}. */
     static TrainingOutput of(Path model) {
         requireFile(model);
@@ -33,14 +34,14 @@ record TrainingOutput(Path model, Path manifest, Path metrics) {
     }
 
     /** Rejects a folder as the model file, before any time is spent on training. */
-    static void requireFile(Path model) {
+    public static void requireFile(Path model) {
         if (Files.isDirectory(model)) {
             throw new InputException(model.toString(), 0, "a folder", "a file to write the model to");
         }
     }
 
     /** Converts held-out scores to the contents of the metrics file. */
-    static ObjectNode metrics(Evaluation evaluation, Split split) {
+    public static ObjectNode metrics(Evaluation evaluation, Split split) {
         return withSplit(evaluation.toJson(), split);
     }
 
@@ -51,6 +52,10 @@ record TrainingOutput(Path model, Path manifest, Path metrics) {
                 .put("groups", split.groups())
                 .put("folds", split.folds());
         return json;
+    }
+
+    List<Path> all() {
+        return List.of(model, manifest, metrics);
     }
 
     /** Writes each file atomically. */

@@ -1,0 +1,97 @@
+package org.parasift.train;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusOptions;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.io.JsonObject;
+
+/**
+ * Converts lists of texts and labels to a corpus. They pass through the reader for JSON Lines, so that they give the same
+ * model as a file with these rows.
+ */
+final class LabelledLists {
+    /** The name in messages, which count the rows from 1. */
+    private static final String NAME = "list";
+
+    private static final CorpusOptions OPTIONS = new CorpusOptions(
+            CsvColumns.USUAL,
+            Optional.empty(),
+            false,
+            false,
+            Optional.of(true),
+            true,
+            Integer.MAX_VALUE,
+            HtmlText::ofValue);
+
+    private LabelledLists() {}
+
+    static Corpus singleLabel(List<String> texts, List<String> labels) {
+        Corpus corpus;
+        try {
+            corpus = CorpusReader.read(records(texts, labels, JsonObject::quote), NAME, OPTIONS);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // streams in memory do not fail
+        }
+        if (corpus.labels().size() < 2) {
+            throw new IllegalArgumentException("all texts have the label "
+                    + InputException.quote(corpus.labels().get(0)) + " (expected two or more labels)");
+        }
+        return corpus;
+    }
+
+    static MultiLabelCorpus multiLabel(List<String> texts, List<? extends Collection<String>> labels) {
+        try {
+            InputStream records = records(texts, labels, LabelledLists::array);
+            return MultiLabelCorpus.read(records, NAME, OPTIONS, MultiLabelCorpus.SEPARATOR);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String array(Collection<String> labels) {
+        return labels.stream()
+                .map(label -> JsonObject.quote(Objects.requireNonNull(label, () -> "null in the labels " + labels)))
+                .sorted() // the order of a set may differ between runs
+                .toList()
+                .toString();
+    }
+
+    private static <L> InputStream records(List<String> texts, List<? extends L> labels, Function<L, String> json) {
+        Objects.requireNonNull(texts, "texts is null");
+        Objects.requireNonNull(labels, "labels is null");
+        if (texts.size() != labels.size() || texts.isEmpty()) {
+            throw new IllegalArgumentException(texts.size() + " texts and " + labels.size()
+                    + " labels (expected lists of the same length, and not empty)");
+        }
+        StringBuilder lines = new StringBuilder();
+        Iterator<? extends L> nextLabel = labels.iterator();
+        int index = 0;
+        for (String text : texts) {
+            lines.append("{\"text\": ").append(JsonObject.quote(present(text, "texts", index)));
+            lines.append(", \"label\": ").append(json.apply(present(nextLabel.next(), "labels", index)));
+            lines.append("}\n");
+            index++;
+        }
+        return new ByteArrayInputStream(lines.toString().getBytes(UTF_8));
+    }
+
+    private static <T> T present(T element, String list, int index) {
+        return Objects.requireNonNull(element, () -> list + " has null at index " + index);
+    }
+}

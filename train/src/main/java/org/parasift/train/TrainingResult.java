@@ -1,0 +1,121 @@
+package org.parasift.train;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.parasift.classify.Model;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.MultiLabelScores;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.run.Outcome;
+import org.tribuo.classification.Label;
+
+/**
+ * Holds the model of a {@link Training}, with its cross-validated scores. Immutable.
+ *
+ * <p>Most runs give a {@link #classifier}. Multi-label data gives a {@link #multiLabelClassifier}, and a Tribuo trainer
+ * whose model cannot be converted gives a {@link #tribuoModel}. Asking for another kind, or for its scores, throws an
+ * {@link IllegalStateException} that names the right method.
+ */
+public final class TrainingResult {
+    private final Outcome outcome;
+    private final String reason;
+    private final List<String> warnings;
+
+    TrainingResult(Outcome outcome, String reason, List<String> notesOnData) {
+        this.outcome = outcome;
+        this.reason = reason;
+        this.warnings =
+                Stream.concat(notesOnData.stream(), outcome.warnings().stream()).toList();
+    }
+
+    /** {@return a classifier for the model} */
+    public ParagraphClassifier classifier() {
+        return ParagraphClassifier.of(model());
+    }
+
+    /** {@return the model, fitted on all rows} */
+    public Model model() {
+        return as(Outcome.SingleLabel.class).model();
+    }
+
+    /**
+     * Returns the scores of the predicted labels on held-out rows. After fine-tuning on articles, a paragraph counts as
+     * predicted spam only if cleaning removes it.
+     */
+    public Scores scores() {
+        return evaluation().scores();
+    }
+
+    /** {@return the scores, together with those of baselines and of what cleaning removes} */
+    public Evaluation evaluation() {
+        return outcome instanceof Outcome.Tribuo tribuo
+                ? tribuo.evaluation()
+                : as(Outcome.SingleLabel.class).evaluation();
+    }
+
+    /** {@return the model of multi-label data} */
+    public MultiLabelClassifier multiLabelClassifier() {
+        return as(Outcome.MultiLabel.class).classifier();
+    }
+
+    /** {@return the scores of multi-label data on held-out rows} */
+    public MultiLabelScores multiLabelScores() {
+        return as(Outcome.MultiLabel.class).chosen().scores();
+    }
+
+    /** {@return the model that stays in Tribuo's format; {@code CorpusDataSource.examples} creates its input} */
+    public org.tribuo.Model<Label> tribuoModel() {
+        return as(Outcome.Tribuo.class).model().model();
+    }
+
+    /** {@return the method of training and why it was selected, as in {@code from scratch, because ...}} */
+    public String reason() {
+        return reason;
+    }
+
+    /** {@return the rows that were skipped or changed in reading, followed by caveats about the model and its scores} */
+    public List<String> warnings() {
+        return warnings;
+    }
+
+    /**
+     * Writes the model, and next to it {@code NAME.manifest.json} and {@code NAME.metrics.json}.
+     *
+     * @param file {@code NAME.psm}, or {@code NAME.tribuo} for a {@link #tribuoModel}
+     * @throws IllegalArgumentException if the suffix is that of the other format
+     */
+    public void save(Path file) throws IOException {
+        String suffix = outcome instanceof Outcome.Tribuo ? ".tribuo" : ".psm";
+        if (!file.toString().endsWith(suffix) && file.toString().matches("(?s).*\\.(psm|tribuo)")) {
+            throw new IllegalArgumentException(file + " (expected the suffix " + suffix + " for this model)");
+        }
+        outcome.save(file);
+    }
+
+    /**
+     * Returns the details of the run, for the command line. Not part of the API.
+     *
+     * @hidden
+     */
+    public Outcome outcome() {
+        return outcome;
+    }
+
+    private <T extends Outcome> T as(Class<T> kind) {
+        if (kind.isInstance(outcome)) {
+            return kind.cast(outcome);
+        }
+        if (outcome instanceof Outcome.MultiLabel) {
+            throw new IllegalStateException(
+                    "this is a multi-label model (use multiLabelClassifier and multiLabelScores)");
+        }
+        throw new IllegalStateException(
+                outcome instanceof Outcome.Tribuo
+                        ? "this model is in Tribuo's format (use tribuoModel and scores)"
+                        : "this is a Parasift model with one label per text (use classifier and scores)");
+    }
+}
