@@ -67,6 +67,8 @@ class TextClassifier:
         encoder: The folder of a pretrained sentence encoder, which the model then needs for every prediction.
             It requires the environment variable PARASIFT_ENCODER_JAR.
         encoder_prefix: What the encoder expects before every text, such as "query: " for e5.
+        drop_label: The label of the paragraphs that cleaning removes. With two labels, fit then fine-tunes the
+            built-in model, so that the saved model can clean articles.
 
     Attributes:
         classes_: The labels, in the order of the columns of predict_proba.
@@ -82,6 +84,8 @@ class TextClassifier:
     most_probable: bool = False
     encoder: str | os.PathLike[str] | None = None
     encoder_prefix: str | None = None
+    # For pickles from before version 1.0.
+    drop_label: Any = None
 
     def __init__(
         self,
@@ -95,6 +99,7 @@ class TextClassifier:
         most_probable: bool = False,
         encoder: str | os.PathLike[str] | None = None,
         encoder_prefix: str | None = None,
+        drop_label: Any = None,
     ) -> None:
         self.trainer = trainer
         self.recipe = recipe
@@ -105,6 +110,7 @@ class TextClassifier:
         self.most_probable = most_probable
         self.encoder = encoder
         self.encoder_prefix = encoder_prefix
+        self.drop_label = drop_label
 
     def fit(self, X: Iterable[str | None], y: Any) -> Self:
         """Trains a model. Blank and missing texts are skipped with a warning.

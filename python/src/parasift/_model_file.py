@@ -9,7 +9,9 @@ _U32 = struct.Struct(">I")
 
 
 def labels(content: bytes) -> list[str]:
-    """Returns the names of the labels, in the order of the file."""
+    """Returns the names of the labels, in the order of the model's results."""
+    if names := _find(content, b"ALIA"):
+        return sorted(_texts(content[names], counted=False), key=_java_order)
     return _texts(content[_section(content, b"LABL")])
 
 
@@ -20,7 +22,7 @@ def manifest(content: bytes) -> dict[str, str]:
 
 def with_manifest(content: bytes, entries: dict[str, str]) -> bytes:
     """Returns the file with another manifest."""
-    keys = sorted(entries, key=lambda key: key.encode("utf-16-be"))  # the order of Java's strings
+    keys = sorted(entries, key=_java_order)
     texts = (_sized(text.encode()) for key in keys for text in (key, entries[key]))
     section = _sized(_U32.pack(len(keys)) + b"".join(texts))
     old = _section(content, b"MANI")
@@ -28,17 +30,30 @@ def with_manifest(content: bytes, entries: dict[str, str]) -> bytes:
     return edited + _U32.pack(_crc32c(edited))
 
 
+def _java_order(text: str) -> bytes:
+    return text.encode("utf-16-be")
+
+
 def _section(content: bytes, tag: bytes) -> slice:
     """Returns the place of the content of a section that every model has."""
-    place = _sized_at(content, _HEADER_BYTES + len(tag))
-    while not content.startswith(tag, place.start - _U32.size - len(tag)):
-        place = _sized_at(content, place.stop + len(tag))
-    return place
+    if place := _find(content, tag):
+        return place
+    raise ValueError(f"the model has no section {tag.decode()}")
 
 
-def _texts(section: bytes) -> list[str]:
-    """Returns the texts that follow the count at the start of a section."""
-    texts, offset = [], _U32.size
+def _find(content: bytes, tag: bytes) -> slice | None:
+    offset = _HEADER_BYTES
+    while offset < len(content) - _CHECKSUM_BYTES:
+        place = _sized_at(content, offset + len(tag))
+        if content.startswith(tag, offset):
+            return place
+        offset = place.stop
+    return None
+
+
+def _texts(section: bytes, *, counted: bool = True) -> list[str]:
+    """Returns the texts of a section, which may start with their count."""
+    texts, offset = [], _U32.size if counted else 0
     while offset < len(section):
         place = _sized_at(section, offset)
         texts.append(section[place].decode())

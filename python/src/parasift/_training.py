@@ -179,6 +179,8 @@ def train_classifier(
     texts: Sequence[object], targets: _labels.Targets, options: Mapping[str, object]
 ) -> tuple[Model, list[str], str]:
     """Returns a model that keeps all classes apart, the name of each class in it, and the training summary."""
+    if (dropped := options.get("drop_label")) is not None and dropped not in targets.classes:
+        raise ValueError(f"drop_label is {dropped!r} (expected one of {targets.classes})")
     names = _labels.Names(targets.classes)
     used = {index for row in targets.rows for index in row}
     while True:
@@ -203,6 +205,8 @@ def train_classifier(
 def _train(
     texts: Sequence[object], targets: _labels.Targets, names: Sequence[str], options: Mapping[str, object]
 ) -> tuple[Model, Output]:
+    if (dropped := options.get("drop_label")) is not None:
+        options = {**options, "drop_label": names[targets.classes.index(dropped)]}
     arguments = ["train", "-", "--from=jsonl", "--na-is-label", *flags(options)]
     labels: list[object]
     if targets.form == "single":

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.internal.score.TemplateScorer;
+import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitPrediction;
@@ -42,14 +43,14 @@ record ArticleAnalysis(
         }
 
         /** Copies the results out of their units. */
-        static Results of(List<ScoredSegment> segments) {
+        static Results of(List<ScoredSegment> segments, LabelNames names) {
             List<Verdict> verdicts = new ArrayList<>(segments.size());
             Map<Integer, Template> templates = new HashMap<>();
             for (ScoredSegment segment : segments) {
                 if (segment.unit().prediction.scores().scorer() instanceof TemplateScorer scorer) {
                     templates.put(verdicts.size(), scorer.template());
                 }
-                verdicts.add(verdict(segment.unit(), segment.range()));
+                verdicts.add(verdict(segment.unit(), segment.range(), names));
             }
             return new Results(verdicts, templates);
         }
@@ -60,14 +61,14 @@ record ArticleAnalysis(
     }
 
     /** Copies the prediction of a unit, for a paragraph or segment in it. */
-    static Verdict verdict(Unit unit, Paragraph range) {
+    static Verdict verdict(Unit unit, Paragraph range, LabelNames names) {
         UnitPrediction prediction = unit.prediction;
         return new Verdict(
                 range,
-                prediction.labels().get(prediction.label()),
+                names.named(prediction.labels().get(prediction.label())),
                 prediction.probabilities()[prediction.label()],
                 unit.decision,
-                new Probabilities(prediction.labels(), prediction.probabilities()),
+                new Probabilities(names.named(prediction.labels()), names.reordered(prediction.probabilities())),
                 unit.basis);
     }
 

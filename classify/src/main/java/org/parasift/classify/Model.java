@@ -18,6 +18,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
@@ -218,7 +219,7 @@ public final class Model {
 
     /** {@return the labels, sorted} */
     public List<String> labels() {
-        return parts.labels();
+        return labelNames().named(parts.labels());
     }
 
     /** {@return how scores become probabilities} */
@@ -267,7 +268,7 @@ public final class Model {
      * @throws IndexOutOfBoundsException if there is no such row or label
      */
     public double weight(int row, int label) {
-        return parts.weight(row, label);
+        return parts.weight(row, labelNames().index(label));
     }
 
     /** {@return whether this is a network or a tree model with two labels, which {@link #fineTuned} requires} */
@@ -377,7 +378,10 @@ public final class Model {
 
     /** {@return the review and drop thresholds} */
     public DecisionPolicy policy() {
-        return metadata.policy();
+        DecisionPolicy own = metadata.policy();
+        return labelNames().isStandard()
+                ? own
+                : new DecisionPolicy(labelNames().named(own.dropLabel()), own.review(), own.drop());
     }
 
     /** {@return the provenance: data, settings, versions and metrics} */
@@ -477,7 +481,8 @@ public final class Model {
      * @return a copy
      */
     public Model with(DecisionPolicy policy) {
-        return with(metadata.withPolicy(policy));
+        String dropLabel = labelNames().standard(policy.dropLabel());
+        return with(metadata.withPolicy(new DecisionPolicy(dropLabel, policy.review(), policy.drop())));
     }
 
     /**
@@ -496,7 +501,8 @@ public final class Model {
         if (!labels().contains(old.dropLabel())) {
             throw new IllegalArgumentException("the model has no label '" + old.dropLabel() + "' to drop");
         }
-        DecisionPolicy policy = new DecisionPolicy(old.dropLabel(), Math.min(old.review(), probability), probability);
+        DecisionPolicy policy =
+                new DecisionPolicy(metadata.policy().dropLabel(), Math.min(old.review(), probability), probability);
         return with(metadata.withPolicy(policy).withOptions(options().keepingTopicDropThreshold(old.drop())));
     }
 
@@ -524,8 +530,9 @@ public final class Model {
         if (link() == Link.EITHER) {
             throw new IllegalArgumentException("a news model can drop only the label " + policy().dropLabel());
         }
-        double drop = labelRules().thresholds().dropThreshold(labels().indexOf(sorted.get(0)));
-        return with(metadata.withPolicy(new DecisionPolicy(sorted.get(0), DecisionPolicy.STANDARD.review(), drop))
+        String first = labelNames().standard(sorted.get(0));
+        double drop = labelRules().thresholds().dropThreshold(parts.labels().indexOf(first));
+        return with(metadata.withPolicy(new DecisionPolicy(first, DecisionPolicy.STANDARD.review(), drop))
                 .withLabelRules(labelRules().withFurtherDropLabels(sorted.subList(1, sorted.size()))));
     }
 
@@ -537,7 +544,7 @@ public final class Model {
      * @return one threshold per label, or none if the model predicts the most probable label
      */
     public List<Double> labelThresholds() {
-        return labelRules().thresholds().values();
+        return labelNames().reordered(labelRules().thresholds().values());
     }
 
     /**
@@ -548,7 +555,8 @@ public final class Model {
      * @throws IllegalArgumentException if their number or a value is wrong
      */
     public Model withLabelThresholds(List<Double> thresholds) {
-        return with(metadata.withLabelRules(labelRules().withThresholds(thresholds)));
+        return with(
+                metadata.withLabelRules(labelRules().withThresholds(labelNames().reordered(thresholds))));
     }
 
     /** {@return the site templates that override the model's decisions} */
@@ -752,6 +760,14 @@ public final class Model {
 
     LabelRules labelRules() {
         return metadata.labelRules();
+    }
+
+    LabelNames labelNames() {
+        return metadata.labelNames();
+    }
+
+    Model withLabelNames(LabelNames other) {
+        return other.equals(labelNames()) ? this : with(metadata.withLabelNames(other));
     }
 
     Optional<SingleTextModel> singleTexts() {

@@ -27,6 +27,7 @@ import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.tree.Ensemble;
@@ -42,13 +43,16 @@ final class ModelSections {
     private static final String[] TAGS = {
         "ENCD", "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC",
         "TOPV", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "SNGL", "PAGE", "PASS", "OMIT", "TMPL", "CALI",
-        "POLI", "RULE", "MANI", "NAME", "GOLD"
+        "POLI", "RULE", "ALIA", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
+        if (!model.labelNames().isStandard()) {
+            return 10;
+        }
         if (model.recipe().encoder().isPresent()
                 || model.singleTexts().isPresent()
                 || model.pageTuning().isPresent()
@@ -96,7 +100,8 @@ final class ModelSections {
         return model.topicModel().filter(TopicModel::hasExtension);
     }
 
-    static void write(Model model, ModelWriter out) throws IOException {
+    static void write(Model named, ModelWriter out) throws IOException {
+        Model model = named.withLabelNames(LabelNames.STANDARD);
         RecipeSections.write(model.recipe(), out);
         out.section("LABL", to -> to.writeTexts(model.labels()));
         Knowledge knowledge = model.knowledge();
@@ -151,6 +156,9 @@ final class ModelSections {
             to.writeDouble(model.policy().drop());
         });
         out.optional("RULE", labelRules(model), LabelRules::write);
+        if (!named.labelNames().isStandard()) {
+            out.section("ALIA", named.labelNames()::write);
+        }
         out.section("MANI", to -> to.writeMap(model.manifest(), to::writeText, to::writeText));
         out.section("NAME", to -> to.writeMap(model.names(), to::writeLong, to::writeText));
         out.section("GOLD", to -> to.writeAll(currentSelfChecks(model), check -> check.write(to)));
@@ -172,7 +180,9 @@ final class ModelSections {
         Model model = readUnverified(in);
         try {
             Analyzer analyzer = model.pipeline().analyzer();
-            model.selfChecks().forEach(check -> check.verify(analyzer.selfCheck(check.text()), model.labels()));
+            model.selfChecks()
+                    .forEach(check -> check.verify(
+                            analyzer.selfCheck(check.text()), model.labelNames().reordered(model.labels())));
             return model;
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
@@ -266,7 +276,8 @@ final class ModelSections {
                 manifest,
                 file.required("NAME", ModelSections::readNames),
                 file.required("GOLD", from -> SelfCheck.readAll(from, labels)),
-                file.optional("RULE", LabelRules::read).orElse(LabelRules.NONE));
+                file.optional("RULE", LabelRules::read).orElse(LabelRules.NONE),
+                file.optional("ALIA", LabelNames::read).orElse(LabelNames.STANDARD));
     }
 
     private static DecisionPolicy readPolicy(ModelReader from) {

@@ -13,6 +13,7 @@ import org.parasift.classify.internal.network.NetworkInputs;
 import org.parasift.classify.internal.network.UnitRow;
 import org.parasift.classify.internal.network.Window;
 import org.parasift.classify.internal.score.NetworkScorer;
+import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
@@ -65,6 +66,25 @@ public final class NetworkRows {
      */
     public static Model withUnrelated(Model model, UnrelatedModel unrelated) {
         return model.withUnrelated(unrelated);
+    }
+
+    /**
+     * {@return what a model calls the labels {@code on-topic} and {@code spam}}
+     *
+     * @param model any model
+     */
+    public static LabelNames labelNames(Model model) {
+        return model.labelNames();
+    }
+
+    /**
+     * {@return a model whose results have other names for the labels {@code on-topic} and {@code spam}}
+     *
+     * @param model a model with these labels, under any names
+     * @param names the new names
+     */
+    public static Model withLabelNames(Model model, LabelNames names) {
+        return model.withLabelNames(names);
     }
 
     /**

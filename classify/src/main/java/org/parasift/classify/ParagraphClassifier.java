@@ -1,7 +1,5 @@
 package org.parasift.classify;
 
-import static org.parasift.classify.ArticleAnalysis.verdict;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -424,7 +422,7 @@ public final class ParagraphClassifier {
      */
     public List<Explanation> explainSegments(Article article) {
         List<Explanation> ofBody = analyzers.use(analyzer -> segments(analyzer, body(article)).stream()
-                .map(segment -> segment.unit().prediction.explain(verdict(segment.unit(), segment.range())))
+                .map(segment -> explanation(segment.unit(), segment.range()))
                 .toList());
         return export(article)
                 .map(text -> text.explanations(ofBody, model, true))
@@ -519,12 +517,12 @@ public final class ParagraphClassifier {
     ArticleAnalysis analyze(Article article, boolean wholeLines) {
         return analyzers.use(analyzer -> {
             UnitTable table = newTable(analyzer, article);
-            Results paragraphs = Results.of(ScoredSegment.wholeLines(article, table));
+            Results paragraphs = Results.of(ScoredSegment.wholeLines(article, table), model.labelNames());
             Results segments = paragraphs;
             Set<Integer> continuations = Set.of();
             if (!wholeLines && model.segmentModel().isPresent()) {
                 List<ScoredSegment> found = analyzer.segments(table);
-                segments = Results.of(found);
+                segments = Results.of(found, model.labelNames());
                 continuations = ArticleAnalysis.continuations(found);
             }
             Optional<Topic> topic =
@@ -559,7 +557,9 @@ public final class ParagraphClassifier {
                         .get(dropped.segment.getAsInt())
                         .unit()
                 : table(analyzer, body(article)).ofLine(bodyLine);
-        return RemovalReasons.of(dropped.verdict, unit.prediction, model.dropLabels());
+        List<String> dropLabels =
+                model.dropLabels().stream().map(model.labelNames()::standard).toList();
+        return RemovalReasons.of(dropped.verdict, unit.prediction, dropLabels);
     }
 
     /** Returns what fine-tuning can change in the pass for unrelated paragraphs. */
@@ -601,8 +601,19 @@ public final class ParagraphClassifier {
         return analyzer.topic(table(analyzer, body(article)));
     }
 
-    private static Explanation explanation(UnitTable table, Paragraph paragraph) {
-        Unit unit = table.ofLine(paragraph.index());
-        return unit.prediction.explain(verdict(unit, paragraph));
+    private Explanation explanation(UnitTable table, Paragraph paragraph) {
+        return explanation(table.ofLine(paragraph.index()), paragraph);
+    }
+
+    private Explanation explanation(Unit unit, Paragraph range) {
+        Explanation own = unit.prediction.explain(verdict(unit, range));
+        String label = model.labelNames().named(own.label());
+        return label.equals(own.label())
+                ? own
+                : new Explanation(own.verdict(), label, own.output(), own.score(), own.reasons());
+    }
+
+    private Verdict verdict(Unit unit, Paragraph range) {
+        return ArticleAnalysis.verdict(unit, range, model.labelNames());
     }
 }

@@ -18,6 +18,7 @@ import org.parasift.classify.internal.pipeline.GeneralPasses;
 import org.parasift.classify.internal.pipeline.NetworkPasses;
 import org.parasift.classify.internal.pipeline.PassFactory;
 import org.parasift.classify.internal.score.Generation;
+import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.TextModel;
@@ -39,6 +40,10 @@ final class Pipeline {
         int labels = metadata.calibration().labels();
         if (labels != 0 && labels != parts.labels().size()) {
             throw new IllegalArgumentException("calibration is for " + labels + " labels, not " + parts.labels());
+        }
+        if (!metadata.labelNames().isStandard() && !parts.labels().equals(MarkupScorer.LABELS)) {
+            throw new IllegalArgumentException(
+                    "label names require " + MarkupScorer.LABELS + ", not " + parts.labels());
         }
         LabelRules rules = metadata.labelRules();
         rules.requireMatch(parts.labels(), metadata.policy());

@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.unit.ArticleSettings;
 import org.parasift.classify.internal.unit.UnitPrediction;
 import org.parasift.classify.internal.unit.UnitTable;
@@ -15,12 +16,14 @@ public final class Session {
     private final ArticleSettings settings;
     private final UnitTable table;
     private final double[] probabilities;
+    private final LabelNames names;
 
     Session(Model model, ArticleSettings settings) {
         this.analyzer = model.pipeline().analyzer();
         this.settings = settings;
         this.table = analyzer.textTable();
         this.probabilities = new double[model.labels().size()];
+        this.names = model.labelNames();
     }
 
     /**
@@ -68,7 +71,7 @@ public final class Session {
     public int classify(int paragraph) {
         UnitPrediction prediction = table.ofLine(paragraph).prediction;
         System.arraycopy(prediction.probabilities(), 0, probabilities, 0, probabilities.length);
-        return prediction.label();
+        return names.index(prediction.label());
     }
 
     /**
@@ -78,6 +81,6 @@ public final class Session {
      * @return the probability
      */
     public double probability(int label) {
-        return probabilities[label];
+        return probabilities[names.index(label)];
     }
 }

@@ -27,6 +27,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.TrainingOutput;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.StoryLoss;
@@ -58,7 +59,11 @@ public final class FineTuneRun {
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     private static final int STEPS = 6;
 
+    private final TuningData data;
+
+    /** The data with the standard labels. */
     private final Corpus corpus;
+
     private final TrainRun.Settings settings;
     private final Base base;
     private final FineTuner tuner;
@@ -83,8 +88,9 @@ public final class FineTuneRun {
     /** The chosen model with its scores and files, and the scores of all candidates. */
     public record Result(TrainRun.Result training, ModelSelection selection) {}
 
-    private FineTuneRun(Corpus corpus, TrainRun.Settings settings, Base base) {
-        this.corpus = corpus;
+    private FineTuneRun(TuningData data, TrainRun.Settings settings, Base base) {
+        this.data = data;
+        this.corpus = data.standard();
         this.settings = settings;
         this.base = base;
         this.tuner = new FineTuner(base.model(), settings.seed());
@@ -119,7 +125,8 @@ public final class FineTuneRun {
             throw new IllegalArgumentException("fine-tuning requires the labels " + LABELS);
         }
         TrainingOutput.requireFile(settings.output());
-        Outcome.SingleLabel outcome = outcome(corpus, settings, base, options, progress);
+        Outcome.SingleLabel outcome =
+                outcome(new TuningData(corpus, CleaningLabels.STANDARD), settings, base, options, progress);
         Result result =
                 new Result(outcome.save(settings.output()), ((Outcome.WithBase) outcome.comparison()).selection());
         int steps = corpus.plain() ? TableRun.STEPS : STEPS;
@@ -129,12 +136,13 @@ public final class FineTuneRun {
 
     /** Trains and compares the candidates, without writing anything. */
     static Outcome.SingleLabel outcome(
-            Corpus corpus, TrainRun.Settings settings, Base base, LabelOptions options, TrainRun.Progress progress) {
-        if (corpus.plain()) {
-            return new TableRun(corpus, settings, base.model(), base.name(), options).run(progress);
+            TuningData data, TrainRun.Settings settings, Base given, LabelOptions options, TrainRun.Progress progress) {
+        Base base = new Base(CleaningLabels.STANDARD.named(given.model()), given.name(), given.development());
+        if (data.corpus().plain()) {
+            return new TableRun(data, data.standard(), settings, base.model(), base.name(), options).run(progress);
         }
         progress.step("fine-tuning", 1, STEPS);
-        return new FineTuneRun(corpus, settings, base).run(progress);
+        return new FineTuneRun(data, settings, base).run(progress);
     }
 
     private Outcome.SingleLabel run(TrainRun.Progress progress) {
@@ -156,16 +164,17 @@ public final class FineTuneRun {
         Optional<String> forScratch = reasonForScratch(heldOut, bySite, baseline);
 
         progress.step("writing", 5, STEPS);
-        TrainedModel chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
+        TrainedModel chosen = data.named(forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds));
         for (Fold fold : forScratch.isPresent() ? scratchFolds : tunedFolds) {
-            progress.fold(fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold.predictions()));
+            data.report(
+                    fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold.predictions()), progress);
         }
         ModelSelection selection = new ModelSelection(
                 candidates(heldOut, bySite, baseline, forScratch.isEmpty()),
                 forScratch.orElseGet(() -> reasonForFineTuning(heldOut, baseline)));
         List<String> warnings = warnings();
         baseline.anyTopic()
-                .flatMap(ofBase -> TrainedModel.reversedLabels(base.name(), ofBase))
+                .flatMap(ofBase -> TrainedModel.reversedLabels(base.name(), ofBase, data.labels()))
                 .ifPresent(warnings::add);
         if (forScratch.isPresent()) {
             warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
@@ -178,11 +187,11 @@ public final class FineTuneRun {
                         + ". Check the labels, or raise --drop-threshold."));
         return chosen.warned(warnings)
                 .outcome(
-                        corpus,
+                        data.corpus(),
                         settings.columns(),
                         metrics(chosen, scratch, selection),
-                        new Outcome.WithBase(base.model(), base.name(), selection),
-                        forScratch.isPresent() ? settings.learner(corpus) : tuner::fit);
+                        new Outcome.WithBase(data.labels().named(base.model()), base.name(), selection),
+                        data.named(forScratch.isPresent() ? settings.learner(corpus) : tuner::fit));
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
@@ -190,7 +199,7 @@ public final class FineTuneRun {
         ObjectNode json = chosen.metrics();
         if (allKnown) {
             json.remove("decisions");
-            json.setAll(scratch.evaluation().toJson());
+            json.setAll(data.named(scratch).evaluation().toJson());
         }
         boolean ofTuned = selection.fineTuned() && !allKnown;
         json.put("scoresOf", ofTuned ? ModelSelection.FINE_TUNED : ModelSelection.FROM_SCRATCH);

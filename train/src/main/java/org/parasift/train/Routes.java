@@ -13,6 +13,7 @@ import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.Route;
 import org.parasift.train.internal.run.TrainingOptions;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.tribuo.CorpusDataSource;
 
@@ -24,15 +25,24 @@ record Routes(Corpus corpus, TrainingOptions options) {
 
     Outcome run(Route route) {
         return switch (route.method()) {
-            case FINE_TUNING ->
-                FineTuneRun.outcome(corpus, settings(), options.base.get(), labelOptions(), options.progress);
-            case FROM_SCRATCH -> fromScratch();
+            case FINE_TUNING -> fineTune(route.labels().orElseThrow());
+            case FROM_SCRATCH -> fromScratch().warned(route.adviceOnCleaning(corpus, options));
             case TRIBUO -> tribuo();
             case MULTI_LABEL -> throw new IllegalArgumentException("the data has one label per text");
         };
     }
 
-    private Outcome fromScratch() {
+    private Outcome fineTune(CleaningLabels labels) {
+        FineTuneRun.Base given = options.base.get();
+        return FineTuneRun.outcome(
+                new TuningData(corpus, labels),
+                settings(),
+                new FineTuneRun.Base(labels.fitting(given.model()), given.name(), given.development()),
+                options.mostProbable ? LabelOptions.MOST_PROBABLE : LabelOptions.DEFAULT,
+                options.progress);
+    }
+
+    private Outcome.SingleLabel fromScratch() {
         Candidates candidates = Candidates.of(corpus, options);
         Candidates.Selected selected = candidates.select(corpus, settings(), options.progress);
         int tried = selected.choice().isPresent() ? candidates.all().size() : 0;

@@ -27,8 +27,11 @@ import org.parasift.train.internal.tuning.LabelOptions;
 /**
  * Implements {@link FineTuneRun} for single texts. The fine-tuned model, the base model and one from scratch are compared
  * by the labels that {@code predict} would give.
+ *
+ * @param corpus the data with the standard labels
  */
-record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String baseName, LabelOptions options) {
+record TableRun(
+        TuningData data, Corpus corpus, TrainRun.Settings settings, Model base, String baseName, LabelOptions options) {
 
     private static final String SPAM = "spam";
 
@@ -62,10 +65,10 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
                         candidate(ModelSelection.FROM_SCRATCH, false, ofScratch),
                         candidate(baseName, false, ofBase)),
                 "it learns your labels, and can also clean articles");
-        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned);
+        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
         SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
         manifest.putAll(TrainingManifest.ofChoice(choice.map(Choice::lines).orElse(List.of())));
-        TrainedModel trained = TrainedModel.fineTuned(
+        TrainedModel trained = data.named(TrainedModel.fineTuned(
                         thresholds.applyTo(tuned.withManifest(manifest)),
                         baseName,
                         corpus,
@@ -73,12 +76,16 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
                         split,
                         evaluation,
                         ofTuned)
-                .warned(warnings(ofTuned, ofScratch, ofBase));
+                .warned(warnings(ofTuned, ofScratch, ofBase)));
         ObjectNode metrics = trained.metrics().put("scoresOf", ModelSelection.FINE_TUNED);
         selection.writeTo(metrics.putObject("selection"));
         choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
         return trained.outcome(
-                corpus, settings.columns(), metrics, new Outcome.WithBase(base, baseName, selection), tuner::fitTexts);
+                data.corpus(),
+                settings.columns(),
+                metrics,
+                new Outcome.WithBase(data.labels().named(base), baseName, selection),
+                data.named(tuner::fitTexts));
     }
 
     private ThresholdChoice crossValidate(
@@ -89,7 +96,7 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
                 fold -> Fold.of(tuner.fitTexts(split.train(fold)), corpus.labels(), split.test(fold)),
                 first -> {},
                 fold -> {
-                    progress.fold(fold.model(), fold.predictions());
+                    data.report(fold.model(), fold.predictions(), progress);
                     folds.add(fold.predictions());
                 });
         return ThresholdChoice.of(folds, corpus.labels(), allowsThresholds ? options : LabelOptions.MOST_PROBABLE);
@@ -111,7 +118,7 @@ record TableRun(Corpus corpus, TrainRun.Settings settings, Model base, String ba
 
     private List<String> warnings(List<Prediction> ofTuned, List<Prediction> ofScratch, List<Prediction> ofBase) {
         List<String> warnings = new ArrayList<>();
-        TrainedModel.reversedLabels(baseName, counts(ofBase)).ifPresent(warnings::add);
+        TrainedModel.reversedLabels(baseName, counts(ofBase), data.labels()).ifPresent(warnings::add);
         if (!TrainedOn.files(base, corpus).isEmpty()) {
             warnings.add("this data trained the " + baseName
                     + " model, so its score and the fine-tuned score are optimistically biased.");

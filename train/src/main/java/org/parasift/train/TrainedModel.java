@@ -24,6 +24,7 @@ import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.TrainingColumns;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.TrainingOutput;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** A model and its cross-validation, before anything is written. */
@@ -121,12 +122,13 @@ record TrainedModel(
     }
 
     /** Returns a warning if the base model's decisions contradict most labels of both classes. */
-    static Optional<String> reversedLabels(String baseName, Decisions decisions) {
+    static Optional<String> reversedLabels(String baseName, Decisions decisions, CleaningLabels labels) {
         if (decisions.recall() >= 0.5 || decisions.kept() >= 0.5) {
             return Optional.empty();
         }
         return Optional.of("THE LABELS MAY BE REVERSED: the " + baseName + " model contradicts most labels of both"
-                + " classes. Label the story on-topic, and what should be removed spam.");
+                + " classes. Label the story " + labels.story() + ", and what should be removed " + labels.spam()
+                + ".");
     }
 
     /** Returns the warnings that depend only on the data. */

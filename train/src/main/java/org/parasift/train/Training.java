@@ -23,6 +23,7 @@ import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.Route;
 import org.parasift.train.internal.run.TrainingOptions;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
 
@@ -110,7 +111,7 @@ public final class Training {
      * @throws IllegalArgumentException if a label is not in the data, or none would be kept
      */
     public Training dropLabels(String... labels) {
-        options.dropLabels = List.of(labels);
+        options.dropLabels = LabelOptions.resolve("dropLabels", List.of(labels), corpus.labels());
         return this;
     }
 

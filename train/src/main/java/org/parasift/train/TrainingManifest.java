@@ -11,6 +11,7 @@ import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
+import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.TrainingColumns;
@@ -20,20 +21,31 @@ final class TrainingManifest {
     /** The number of plain texts with several lines; absent unless that is more than a tenth of them. */
     static final String SEVERAL_LINES = "data.severalLines";
 
+    static final String LABELS = "data.labels";
+
+    /** Precedes a label, in the key of its F1. */
+    static final String F1 = "scores.f1.";
+
     private TrainingManifest() {}
 
     /** Returns the entries that do not depend on the format of the model. */
     static SortedMap<String, String> of(
             Corpus corpus, Split split, Evaluation evaluation, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
         SortedMap<String, String> manifest = ofRun(corpus, split, recipe, trainer, seed);
-        manifest.put("data.labels", String.join(", ", corpus.labels()));
+        manifest.put(LABELS, String.join(", ", corpus.labels()));
         if (!corpus.plain()) {
             manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());
         }
-        manifest.put("scores.accuracy", figure(evaluation.scores().accuracy()));
-        manifest.put("scores.averagePrecision", figure(evaluation.scores().averagePrecision()));
-        manifest.put("scores.macroF1", figure(evaluation.scores().macroF1()));
-        evaluation.scores().perLabel().forEach((label, of) -> manifest.put("scores.f1." + label, figure(of.f1())));
+        manifest.putAll(ofScores(evaluation.scores()));
+        return manifest;
+    }
+
+    static SortedMap<String, String> ofScores(Scores scores) {
+        SortedMap<String, String> manifest = new TreeMap<>();
+        manifest.put("scores.accuracy", figure(scores.accuracy()));
+        manifest.put("scores.averagePrecision", figure(scores.averagePrecision()));
+        manifest.put("scores.macroF1", figure(scores.macroF1()));
+        scores.perLabel().forEach((label, of) -> manifest.put(F1 + label, figure(of.f1())));
         return manifest;
     }
 

@@ -30,7 +30,9 @@ import org.parasift.cli.output.Figures;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.TemplateFile;
-import org.parasift.train.adapt.Adaptation;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
@@ -109,6 +111,7 @@ public final class ModelOption {
     private @Nullable Path encoder;
 
     private boolean opensEncoder = true;
+    private boolean namesLabelOfData;
 
     /** The bytes of a model from a pipe, once they have been read to find its kind. */
     private byte @Nullable [] piped;
@@ -243,7 +246,34 @@ public final class ModelOption {
         read = keepUnrelated ? read.keepUnrelated() : read;
         read = anyTopic ? read.anySubject() : read;
         read = mostProbable ? read.withLabelThresholds(List.of()) : read;
-        return withTemplates(withDropThreshold(withDropLabels(read)), console);
+        read = namesLabelOfData && FineTuner.supports(read) ? read : withDropLabels(read);
+        return withTemplates(withDropThreshold(read), console);
+    }
+
+    /** Makes reading leave {@code --drop-label} to {@link #forLabels} if the model is a news model. */
+    public ModelOption forLabelledData() {
+        namesLabelOfData = true;
+        return this;
+    }
+
+    /**
+     * Gives a news model the two labels of the data, if {@code --drop-label} or their names say which one is spam. Any other
+     * model stays as it is.
+     */
+    public Model forLabels(Model read, Corpus data, Console console) {
+        List<String> labels = data.spelledLike(read.labels()).labels();
+        if (!FineTuner.supports(read) || labels.size() != 2 || read.labels().containsAll(labels)) {
+            return withDropLabels(read);
+        }
+        try {
+            Optional<CleaningLabels> found = CleaningLabels.of(labels, DropLabels.resolve(dropLabels, labels));
+            found.ifPresent(
+                    pair -> console.say("labels    " + pair.story() + " is story and " + pair.spam() + " is spam"
+                            + (read.judgesSubject() && !pair.isAboutGeopolitics() ? "; the topic filter is off" : "")));
+            return found.map(pair -> pair.fitting(read)).orElse(read);
+        } catch (IllegalArgumentException e) {
+            throw new NoModelException(data.file() + ": " + e.getMessage(), e);
+        }
     }
 
     private Model withDropLabels(Model read) {
@@ -306,10 +336,10 @@ public final class ModelOption {
         return isBuiltIn() ? changed.withBuiltInMarkup() : changed;
     }
 
-    /** Reads a model that can be adapted to a site. */
+    /** Reads a model that can be fine-tuned. */
     public Model readNews(Console console) throws IOException {
         Model read = read(console);
-        if (!Adaptation.isPossible(read)) {
+        if (!FineTuner.supports(read)) {
             throw new NoModelException(shown()
                     + ": not a news model (expected the built-in model, a fine-tuned one, or one from --preset news)");
         }

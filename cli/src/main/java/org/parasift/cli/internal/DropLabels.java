@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.tuning.LabelOptions;
 
 /** Reads the values of {@code --drop-label}, and warns about a model that is unfit to remove them. */
 public final class DropLabels {
@@ -15,29 +15,9 @@ public final class DropLabels {
 
     private DropLabels() {}
 
-    /**
-     * Finds the given names among some labels, ignoring case unless a label matches exactly.
-     *
-     * @throws IllegalArgumentException if a name is unknown, or no label would be kept
-     */
+    /** Finds the values among some labels, or throws {@link IllegalArgumentException}; see {@link LabelOptions#resolve}. */
     public static List<String> resolve(List<String> given, List<String> labels) {
-        List<String> found =
-                given.stream().map(name -> resolve(name, labels)).distinct().toList();
-        if (found.size() == labels.size()) {
-            throw new IllegalArgumentException("--drop-label names every label (expected at least one to keep)");
-        }
-        return found;
-    }
-
-    private static String resolve(String name, List<String> labels) {
-        if (labels.contains(name)) {
-            return name;
-        }
-        return labels.stream()
-                .filter(name::equalsIgnoreCase)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("--drop-label " + InputException.quote(name)
-                        + " (expected one of " + String.join(", ", labels) + "; repeat the option for several)"));
+        return LabelOptions.resolve("--drop-label", given, labels);
     }
 
     /** Returns a warning if a model removes paragraphs, but was trained from scratch on single texts. */
@@ -50,7 +30,7 @@ public final class DropLabels {
         }
         return Optional.of(
                 "warning: this model was trained from scratch and has never seen an article, so it may remove"
-                        + " much of the story; check the result with --report. For a safer model, label the table on-topic"
-                        + " and spam, and train without options");
+                        + " much of the story; check the result with --report. For a safer model, train on two labels, with"
+                        + " --drop-label and no option that implies --from-scratch");
     }
 }

@@ -75,9 +75,9 @@ public final class SiteAdapter {
         if (sites.size() != articles.size()) {
             throw new IllegalArgumentException(sites.size() + " sites for " + articles.size() + " articles");
         }
-        if (!FineTuner.supports(model)) {
+        if (!Adaptation.isPossible(model)) {
             throw new IllegalArgumentException(
-                    "adaptation requires a tree model or a network whose second label is spam");
+                    "adaptation requires a tree model or a network with the labels on-topic and spam");
         }
         this.model = model;
         this.before = ParagraphClassifier.of(model);

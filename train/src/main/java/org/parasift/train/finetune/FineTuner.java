@@ -9,6 +9,7 @@ import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
@@ -16,10 +17,12 @@ import org.parasift.classify.internal.template.PageTuning;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.finetune.BaseInputs.Extracted;
 import org.parasift.train.fit.Fitter;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
@@ -30,6 +33,8 @@ import org.parasift.train.internal.tuning.TopicSetting;
  * base model does. A fine-tuned network classifies web pages with the built-in markup model, and corrects it.
  *
  * <p>Single texts are arranged as articles for these steps. They also train a regression that scores texts without an article.
+ *
+ * <p>{@code Training} does this and also scores the result. Use this class only to run folds of your own:
  *
  * <pre>{@code
  * Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fit(corpus);
@@ -56,7 +61,10 @@ public final class FineTuner {
     private static final String HASH = "data.sha256.";
     private static final String VERSION = "version.parasift";
 
+    /** The model with the standard labels. */
     private final Model base;
+
+    private final CleaningLabels labels;
     private final BaseInputs inputs;
     private final Sketches known;
     private final WordPenalty penalty;
@@ -67,12 +75,13 @@ public final class FineTuner {
      *
      * @throws IllegalArgumentException if the model is not {@linkplain #supports supported}
      */
-    public FineTuner(Model base, long seed) {
-        if (!supports(base)) {
+    public FineTuner(Model start, long seed) {
+        if (!supports(start)) {
             throw new IllegalArgumentException(
                     "fine-tuning requires a network or a tree model whose second label is spam");
         }
-        this.base = base;
+        this.labels = CleaningLabels.of(start);
+        this.base = CleaningLabels.STANDARD.named(start);
         this.inputs = new BaseInputs(base);
         this.known = Sketches.parse(base.manifest().getOrDefault(Evaluation.SKETCHES, ""));
         this.penalty = new WordPenalty(base.recipe().compile(base.knowledge()));
@@ -84,16 +93,25 @@ public final class FineTuner {
      * either.
      */
     public static boolean supports(Model model) {
-        return model.canBeFineTuned() && model.labels().get(1).equals(SPAM);
+        return model.canBeFineTuned()
+                && CleaningLabels.STANDARD.named(model).labels().get(1).equals(SPAM);
     }
 
     /**
      * Fits a model for storage, with feature names and self-checks. Its manifest also identifies the base model's
      * training articles, so that evaluations leave them out. The corpus must use the base model's labels, and may be
      * empty.
+     *
+     * @throws IllegalArgumentException if a row has another label; the other methods that fit do the same
      */
     public Model fit(Corpus corpus) {
-        Model model = corpus.plain() ? fitTexts(corpus.counted(), true) : fit(corpus.counted());
+        return fit(corpus, leftOut -> {});
+    }
+
+    /** Fits a model for storage, and reports each row that {@link #LEFT_OUT} counts. */
+    public Model fit(Corpus corpus, Consumer<Example> leftOut) {
+        List<Example> rows = standard(corpus.counted());
+        Model model = corpus.plain() ? fitTexts(rows, true, leftOut) : fit(rows, OptionalDouble.empty(), leftOut);
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         corpus.hashes().forEach((file, hash) -> manifest.put(HASH + file, hash));
         // The prefixes keep the base model's files and articles apart from new ones with the same names.
@@ -109,9 +127,9 @@ public final class FineTuner {
         manifest.put(Evaluation.SKETCHES, inherited + Sketches.of(corpus.plain() ? List.of() : corpus.articles()));
         manifest.put("recipe", base.recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
-        return model.withManifest(manifest)
-                .withNames(inputs.names(model, sample(corpus.counted())))
-                .withGolden(Fitter.GOLDEN);
+        return labels.named(model.withManifest(manifest)
+                .withNames(inputs.names(model, sample(rows)))
+                .withGolden(Fitter.GOLDEN));
     }
 
     /**
@@ -119,20 +137,33 @@ public final class FineTuner {
      * may be empty or have only one label.
      */
     public Model fit(List<Example> rows) {
-        return fit(rows, OptionalDouble.empty());
+        return labels.named(fit(standard(rows), OptionalDouble.empty(), leftOut -> {}));
     }
 
     /** Fits a model for scoring in half the time, with a given drop threshold where it would otherwise select one. */
     public Model fit(List<Example> rows, double dropThreshold) {
-        return fit(rows, OptionalDouble.of(dropThreshold));
+        return labels.named(fit(standard(rows), OptionalDouble.of(dropThreshold), leftOut -> {}));
     }
 
     /** Fits a model for scoring single texts, such as one fold of a cross-validation. The rows may be empty. */
     public Model fitTexts(List<Example> rows) {
-        return fitTexts(rows, false);
+        return labels.named(fitTexts(standard(rows), false, leftOut -> {}));
     }
 
-    private Model fitTexts(List<Example> rows, boolean cleansArticles) {
+    /** Gives rows the standard labels. An unknown label is refused, because it would be learned as story. */
+    private List<Example> standard(List<Example> rows) {
+        List<String> own = labels.names().named(base.labels());
+        for (Example row : rows) {
+            if (row.counts() && !own.contains(row.label())) {
+                throw new IllegalArgumentException("label " + InputException.quote(row.label()) + " in article "
+                        + InputException.quote(row.article().id()) + " (expected " + String.join(" or ", own)
+                        + "; for other names, use Training with dropLabels)");
+            }
+        }
+        return labels.standard(rows);
+    }
+
+    private Model fitTexts(List<Example> rows, boolean cleansArticles, Consumer<Example> leftOut) {
         List<Example> texts = sample(rows).stream().flatMap(List::stream).toList();
         TopicFit topic = TopicFit.ofTexts(base, texts);
         List<List<Example>> articles = TableArticles.of(texts, seed);
@@ -152,13 +183,14 @@ public final class FineTuner {
                 model, paragraphs, fit, 0, OptionalDouble.of(base.policy().drop()));
         if (cleansArticles) {
             tuned = forPages(
-                    withUnrelatedPass(tuned, articles, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR_OF_TABLE),
+                    withUnrelatedPass(
+                            tuned, articles, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR_OF_TABLE, leftOut),
                     articles);
         }
         return hasNetwork(base) ? new SingleTextFit(model, texts).addTo(tuned) : tuned;
     }
 
-    private Model fit(List<Example> rows, OptionalDouble dropThreshold) {
+    private Model fit(List<Example> rows, OptionalDouble dropThreshold, Consumer<Example> leftOut) {
         List<List<Example>> articles = sample(rows);
         List<Extracted> extracted =
                 articles.parallelStream().map(inputs::extract).toList();
@@ -191,7 +223,8 @@ public final class FineTuner {
         CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
         Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
         return forPages(
-                withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR), teaching);
+                withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),
+                teaching);
     }
 
     private static List<TrainingRow> trainingRows(
@@ -273,18 +306,23 @@ public final class FineTuner {
         return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
     }
 
-    /** Teaches a model's pass for unrelated paragraphs, if any, and counts the labels that neither fit has used. */
+    /** Teaches a model's pass for unrelated paragraphs, if any, and reports the labels that neither fit has used. */
     private static Model withUnrelatedPass(
-            Model model, List<List<Example>> articles, List<Example> leftOut, double storyFloor) {
+            Model model,
+            List<List<Example>> articles,
+            List<Example> uncorrected,
+            double storyFloor,
+            Consumer<Example> leftOut) {
         Model tuned = model;
-        long unused = leftOut.size();
+        List<Example> unused = uncorrected;
         if (model.removesUnrelated()) {
             UnrelatedFit fit = new UnrelatedFit(model, articles, storyFloor);
             tuned = fit.fit();
-            unused = leftOut.stream().filter(fit::leavesOut).count();
+            unused = uncorrected.stream().filter(fit::leavesOut).toList();
         }
+        unused.forEach(leftOut);
         SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
-        manifest.put(LEFT_OUT, Long.toString(unused));
+        manifest.put(LEFT_OUT, Integer.toString(unused.size()));
         return tuned.withManifest(manifest);
     }
 

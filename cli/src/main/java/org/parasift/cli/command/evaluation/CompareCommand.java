@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
@@ -30,8 +31,10 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
+import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.columns.TrainingColumns;
 import org.parasift.train.internal.comparison.MultiLabelComparison;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.internal.development.DevelopmentComparison;
 import org.parasift.train.news.internal.development.ModelPair;
@@ -172,14 +175,17 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
-        Model first = read(nameA);
-        Model second = read(nameB);
+        Model modelA = read(nameA);
+        Model modelB = read(nameB);
+        Model withColumns = TrainingColumns.in(modelA.manifest()).isEmpty() ? modelB : modelA;
+        Corpus given = columns.readForModel(console, data, withColumns.manifest());
+        Optional<CleaningLabels> pair = cleaningLabels(given, modelA, modelB);
+        Model first = pair.map(names -> withLabels(modelA, names)).orElse(modelA);
+        Model second = pair.map(names -> withLabels(modelB, names)).orElse(modelB);
         TreeSet<String> all = new TreeSet<>(first.labels());
         all.addAll(second.labels());
         List<String> labels = List.copyOf(all);
-        Model withColumns = TrainingColumns.in(first.manifest()).isEmpty() ? second : first;
-        Corpus corpus =
-                columns.readForModel(console, data, withColumns.manifest()).spelledLike(labels);
+        Corpus corpus = given.spelledLike(labels);
         if (corpus.counted().isEmpty()) {
             throw corpus.invalid("no labelled row", "at least one; see --label-column");
         }
@@ -194,11 +200,17 @@ public final class CompareCommand extends BaseCommand {
         List<Example> fair = Evaluation.unseen(corpus, leaked);
         boolean known =
                 fair.stream().anyMatch(row -> leaked.contains(row.article().id()));
-        List<Prediction> ofA = Evaluation.decisions(one, labels, fair);
-        List<Prediction> ofB = Evaluation.decisions(two, labels, fair);
-        PairedComparison comparison = PairedComparison.of(labels, ofA, ofB, unit.of(corpus), seed);
+        CleaningLabels names = pair.orElse(CleaningLabels.STANDARD);
+        List<Prediction> ofA = Evaluation.decisions(one, labels, fair).stream()
+                .map(names::standard)
+                .toList();
+        List<Prediction> ofB = Evaluation.decisions(two, labels, fair).stream()
+                .map(names::standard)
+                .toList();
+        List<String> scored = pair.isPresent() ? RemovalPredictions.LABELS : labels;
+        PairedComparison comparison = PairedComparison.of(scored, ofA, ofB, unit.of(corpus), seed);
         Optional<StoryLoss> story =
-                labels.equals(List.of("on-topic", "spam")) ? Optional.of(StoryLoss.of(ofA, ofB)) : Optional.empty();
+                scored.equals(RemovalPredictions.LABELS) ? Optional.of(StoryLoss.of(ofA, ofB)) : Optional.empty();
         ObjectNode figures = comparison.toJson();
         story.ifPresent(loss ->
                 figures.putObject("onTopicRecall").put("a", loss.keptBefore()).put("b", loss.keptAfter()));
@@ -210,6 +222,25 @@ public final class CompareCommand extends BaseCommand {
         String sentence = conclude(comparison, unfair, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, text(corpus, comparison, story, leftOut) + sentence + "\n", () -> figures);
+    }
+
+    /** If a news model is compared, finds which of the data's two labels is spam: by their names, or as either model says. */
+    private static Optional<CleaningLabels> cleaningLabels(Corpus data, Model first, Model second) {
+        if (!FineTuner.supports(first) && !FineTuner.supports(second)) {
+            return Optional.empty();
+        }
+        Optional<CleaningLabels> ofModel = Stream.of(first, second)
+                .filter(model -> model.labels()
+                        .containsAll(data.spelledLike(model.labels()).labels()))
+                .flatMap(model -> CleaningLabels.of(model.labels(), model.dropLabels()).stream())
+                .findFirst();
+        return ofModel.or(() -> CleaningLabels.of(data.labels(), List.of()))
+                .filter(pair -> Stream.of(first, second)
+                        .allMatch(model -> withLabels(model, pair).labels().equals(pair.sorted())));
+    }
+
+    private static Model withLabels(Model model, CleaningLabels pair) {
+        return FineTuner.supports(model) && !model.labels().equals(pair.sorted()) ? pair.fitting(model) : model;
     }
 
     /** Returns the conclusion, and corrects that in the JSON if the comparison is unfair. */

@@ -57,7 +57,7 @@ public final class EvaluateCommand extends BaseCommand {
     private @Nullable Path data;
 
     @Mixin
-    private final ModelOption model = new ModelOption();
+    private final ModelOption model = new ModelOption().forLabelledData();
 
     @Mixin
     private final WholeLinesOption wholeLines = new WholeLinesOption();
@@ -87,11 +87,12 @@ public final class EvaluateCommand extends BaseCommand {
             return;
         }
         check(separator == null, "--label-separator requires a model from train --multi-label");
-        ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
+        Model read = model.read(console);
+        Corpus all = columns.readForModel(console, data, read.manifest());
+        ParagraphClassifier classifier = ParagraphClassifier.of(model.forLabels(read, all, console));
         List<String> labels = classifier.model().labels();
-        Corpus all = columns.readForModel(console, data, classifier.model().manifest())
-                .spelledLike(labels);
-        Corpus corpus = UnknownLabels.skip(all, labels, columns.lenient() && !columns.strict(), console);
+        Corpus corpus = UnknownLabels.skip(
+                all.spelledLike(labels), classifier.model(), columns.lenient() && !columns.strict(), console);
         model.templateCoverage().check(corpus, console);
         EncoderMessages.encode(console, classifier.model().recipe(), corpus);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;

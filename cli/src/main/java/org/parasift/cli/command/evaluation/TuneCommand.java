@@ -60,7 +60,7 @@ public final class TuneCommand extends BaseCommand {
     private @Nullable Path data;
 
     @Mixin
-    private final ModelOption model = new ModelOption();
+    private final ModelOption model = new ModelOption().forLabelledData();
 
     @ArgGroup(multiplicity = "1")
     private Goal goal = new Goal();
@@ -132,12 +132,14 @@ public final class TuneCommand extends BaseCommand {
         boolean modelOut = OptionValues.isDash(output);
         check(!(modelOut && json.instead()), "-o - and --json - cannot both write to standard output");
         refuse("--drop-threshold", "cannot be combined with tune, which selects that threshold");
-        Model old = model.read(console);
-        if (old.dropLabels().isEmpty()) {
-            throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", old.labels())
+        Model read = model.read(console);
+        if (read.dropLabels().isEmpty()) {
+            throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", read.labels())
                     + " (thresholds require spam; " + DropLabels.ADVICE + ")");
         }
-        Corpus corpus = columns.readForModel(console, data, old.manifest()).spelledLike(old.labels());
+        Corpus given = columns.readForModel(console, data, read.manifest());
+        Model old = model.forLabels(read, given, console);
+        Corpus corpus = given.spelledLike(old.labels());
         model.templateCoverage().check(corpus, console);
         EncoderMessages.encode(console, old.recipe(), corpus);
         Evaluation.Judged judged = Evaluation.judged(ParagraphClassifier.of(old), corpus, Intervals.NONE);

@@ -3,11 +3,13 @@ package org.parasift.cli.command.evaluation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.parasift.classify.Model;
 import org.parasift.cli.output.Console;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.io.Notices;
 
 /** Handles the rows of a test set whose label the model does not know. */
@@ -15,11 +17,15 @@ final class UnknownLabels {
     private UnknownLabels() {}
 
     /** Returns the corpus with such rows reduced to context. Rejects them unless {@code lenient}, or if no others remain. */
-    static Corpus skip(Corpus corpus, List<String> labels, boolean lenient, Console console) {
+    static Corpus skip(Corpus corpus, Model model, boolean lenient, Console console) {
+        List<String> labels = model.labels();
         Set<String> known = Set.copyOf(labels);
         boolean anyKnown = corpus.labels().stream().anyMatch(known::contains);
         if (!lenient || !anyKnown) {
-            corpus.requireLabels(labels, "the model", anyKnown ? "; --lenient skips such rows" : "");
+            boolean isPair = FineTuner.supports(model) && corpus.labels().size() == 2;
+            String advice = (isPair ? "; --drop-label says which of two other labels is spam" : "")
+                    + (anyKnown ? "; --lenient skips such rows" : "");
+            corpus.requireLabels(labels, "the model", advice);
             return corpus;
         }
         Notices notices = new Notices();

@@ -16,6 +16,7 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.internal.LabelAgreementText;
+import org.parasift.cli.label.LabelFile;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.TrainingText;
@@ -26,6 +27,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.RawArticle;
@@ -86,7 +88,9 @@ public final class AdaptCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         Path to = Objects.requireNonNull(output);
-        Model old = model.readNews(console);
+        Model read = model.readNews(console);
+        CleaningLabels names = CleaningLabels.of(read);
+        Model old = CleaningLabels.STANDARD.named(read);
         List<RawArticle> crawl = labels == null
                 ? UnlabelledArticles.readWhereApplicable(console, unlabelled, columns.readOptions())
                 : UnlabelledArticles.read(console, unlabelled, columns);
@@ -95,10 +99,7 @@ public final class AdaptCommand extends BaseCommand {
             String found = Figures.count(articles.size(), "article");
             throw new InputException(String.join(", ", unlabelled), 0, found, MIN_ARTICLES + " or more");
         }
-        Corpus labelled =
-                labels == null ? Corpus.EMPTY : columns.read(console, labels).spelledLike(old.labels());
-        labelled.requireArticles();
-        labelled.requireLabels(old.labels(), "the model", "");
+        Corpus labelled = labels == null ? Corpus.EMPTY : standard(columns.read(console, labels), read);
         SiteAdapter site = new SiteAdapter(
                 old, articles, crawl.stream().map(RawArticle::site).toList());
         Adaptation adapted = Adaptation.of(site, labelled, seed);
@@ -125,11 +126,22 @@ public final class AdaptCommand extends BaseCommand {
             text.append("wrote     nothing: ").append(objection.get()).append(" (--anyway writes it)\n");
             exitCode = ExitCode.BAD_INPUT;
         } else {
-            ModelOption.write(console, adapted.model(), to);
+            ModelOption.write(console, names.named(adapted.model()), to);
             text.append("wrote     ").append(toOut ? "standard output" : to).append('\n');
             text.append(toOut ? "" : TrainingText.nextCommand("clean", to));
         }
         console.describe(text, toOut);
+    }
+
+    /** Accepts the model's own labels, and also on-topic and spam, which the labelling page writes. */
+    private static Corpus standard(Corpus given, Model model) {
+        given.requireArticles();
+        Corpus spelled = given.spelledLike(model.labels());
+        if (!model.labels().containsAll(spelled.labels()) && LabelFile.LABELS.containsAll(given.labels())) {
+            return given;
+        }
+        spelled.requireLabels(model.labels(), "the model", "");
+        return CleaningLabels.of(model).standard(spelled);
     }
 
     private static Optional<String> objection(AdaptationEffect effect) {

@@ -30,6 +30,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.template.TemplateSites;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -104,11 +105,11 @@ public final class LabelCommand extends BaseCommand {
         Path adapted = labels.resolveSibling(labels.getFileName().toString().replaceFirst("\\.csv$", "") + ".psm");
         try (LabelApi api = new LabelApi(
                         labelling,
-                        ParagraphClassifier.of(read),
+                        ParagraphClassifier.of(CleaningLabels.STANDARD.named(read)),
                         labels,
                         input.names(),
                         adapted,
-                        result -> write(result, adapted, labels),
+                        result -> write(CleaningLabels.of(read).named(result), adapted, labels),
                         blind);
                 LabelServer server = LabelServer.start(api, port)) {
             console.say("page      " + server.addressWithToken());

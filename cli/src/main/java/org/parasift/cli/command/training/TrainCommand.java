@@ -50,8 +50,9 @@ import picocli.CommandLine.Parameters;
         name = "train",
         header = "Trains a model on labelled data.",
         description =
-                "For articles or single paragraphs labelled on-topic and spam, fine-tunes the built-in model, and"
-                        + " compares it with a model from scratch by cross-validation. Other labels are trained from scratch,"
+                "For articles or single paragraphs labelled on-topic and spam, or with any two labels and --drop-label,"
+                        + " fine-tunes the built-in model, and compares it with a model from scratch by cross-validation."
+                        + " Other labels are trained from scratch,"
                         + " with thresholds that find rare labels, and with pretrained vectors if they help on up to 20,000 rows.",
         footer = """
 
@@ -59,6 +60,7 @@ import picocli.CommandLine.Parameters;
                   parasift train
                   parasift train articles.csv -o articles.psm --report articles.html
                   parasift train topics.csv --label-column topic -o topics.psm
+                  parasift train paragraphs.csv --drop-label junk -o cleaner.psm
                   parasift train tags.csv --multi-label -o tags.psm
                   parasift train articles.csv --from-scratch --held-out site -o small.psm
                   parasift train topics.csv --label-column topic --trainer 'liblinear(cost=0.5)' -o topics.psm
@@ -97,7 +99,9 @@ public final class TrainCommand extends BaseCommand {
     private @Nullable Path output;
 
     @Mixin
-    private final ModelOption base = new ModelOption();
+    private final ModelOption base = new ModelOption().forLabelledData();
+
+    private FineTuneRun.@Nullable Base start;
 
     @Option(names = "--from-scratch", description = "Train a small linear model instead of fine-tuning the -m model.")
     private boolean fromScratch;
@@ -381,10 +385,14 @@ public final class TrainCommand extends BaseCommand {
         options.tribuoFormat = String.valueOf(output).endsWith(TribuoTraining.SUFFIX);
     }
 
+    /** Reads the model once, because it may come from a pipe. */
     private FineTuneRun.Base readBase() {
         try {
-            String name = String.valueOf(Path.of(base.shown()).getFileName());
-            return new FineTuneRun.Base(base.readNews(console), name, Seeds.articles(console));
+            if (start == null) {
+                String name = String.valueOf(Path.of(base.shown()).getFileName());
+                start = new FineTuneRun.Base(base.readNews(console), name, Seeds.articles(console));
+            }
+            return start;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -394,6 +402,10 @@ public final class TrainCommand extends BaseCommand {
         if (base.hasDropThreshold() && !run.isFineTuned()) {
             console.complain("--drop-threshold was not stored, because a linear model was selected over the fine-tuned"
                     + " one; pass it to clean instead");
+        }
+        if (given(List.of("--topic-threshold")).isPresent()
+                && !run.result().model().judgesSubject()) {
+            console.complain("--topic-threshold has no effect, because the model has no topic filter");
         }
         run.print(console, encoder, reading, report.instead());
         if (report.isWanted()) {

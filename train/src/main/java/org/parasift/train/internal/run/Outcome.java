@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.MultiLabelClassifier;
@@ -53,6 +54,13 @@ public sealed interface Outcome {
         public SingleLabel {
             predictions = List.copyOf(predictions);
             warnings = List.copyOf(warnings);
+        }
+
+        /** Returns a copy with a further warning, if one is present. */
+        public SingleLabel warned(Optional<String> warning) {
+            List<String> all =
+                    Stream.concat(warnings.stream(), warning.stream()).toList();
+            return new SingleLabel(corpus, split, evaluation, predictions, model, all, metrics, comparison, learner);
         }
 
         @Override

@@ -51,11 +51,11 @@ public final class LabelAgreement {
         }
     }
 
-    /** Classifies the articles of rows that are labelled {@code on-topic} and {@code spam}. */
+    /** Classifies the articles of rows that have the model's labels for story and spam. */
     public LabelAgreement(Model model, List<Example> rows) {
         ParagraphClassifier classifier = ParagraphClassifier.of(model);
-        this.rows = List.copyOf(rows);
-        this.misses = List.copyOf(Example.byArticle(rows).values()).parallelStream()
+        this.rows = CleaningLabels.of(model).standard(rows);
+        this.misses = List.copyOf(Example.byArticle(this.rows).values()).parallelStream()
                 .flatMap(article -> misses(classifier, article).stream())
                 .toList();
     }

@@ -1,6 +1,7 @@
 package org.parasift.train.internal.tuning;
 
 import java.util.List;
+import org.parasift.train.corpus.InputException;
 
 /**
  * Says how a trained model is to use its labels.
@@ -18,5 +19,38 @@ public record LabelOptions(boolean choosesThresholds, List<String> dropLabels) {
 
     public LabelOptions {
         dropLabels = List.copyOf(dropLabels);
+    }
+
+    /**
+     * Finds the given names among some labels. Unless a label matches exactly, case is ignored, and {@code 1} equals {@code 1.0}.
+     *
+     * @param option the name of the option in messages
+     * @throws IllegalArgumentException if a name is unknown, or no label would be kept
+     */
+    public static List<String> resolve(String option, List<String> given, List<String> labels) {
+        List<String> found = given.stream()
+                .map(name -> resolve(option, name, labels))
+                .distinct()
+                .toList();
+        if (found.size() == labels.size()) {
+            throw new IllegalArgumentException(option + " names every label (expected at least one to keep)");
+        }
+        return found;
+    }
+
+    private static String resolve(String option, String name, List<String> labels) {
+        if (labels.contains(name)) {
+            return name;
+        }
+        return labels.stream()
+                .filter(label -> withoutZeroFraction(label).equalsIgnoreCase(withoutZeroFraction(name)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(option + " " + InputException.quote(name)
+                        + " (expected one of " + String.join(", ", labels) + "; repeat the option for several)"));
+    }
+
+    /** pandas writes a column of integers as floats if it has gaps. */
+    private static String withoutZeroFraction(String label) {
+        return label.replaceFirst("^(-?[0-9]+)\\.0+$", "$1");
     }
 }
