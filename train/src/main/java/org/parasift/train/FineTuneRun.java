@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -53,9 +54,6 @@ public final class FineTuneRun {
     /** A fine-tuned model has learned its labels if it follows this fraction of each class. */
     private static final double MOST_LABELS = 0.8;
 
-    /** A smaller difference in F1 may print as a tie. */
-    private static final double VISIBLE = 0.001;
-
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     private static final int STEPS = 6;
 
@@ -70,6 +68,7 @@ public final class FineTuneRun {
     private final List<String> known;
     private final Set<String> knownIds;
     private final boolean allKnown;
+    private final List<Example> leftOut = new ArrayList<>();
     private final Model tuned;
 
     /**
@@ -97,7 +96,7 @@ public final class FineTuneRun {
         this.known = Evaluation.leaked(ParagraphClassifier.of(base.model()), corpus);
         this.knownIds = Set.copyOf(known);
         this.allKnown = corpus.counted().stream().allMatch(this::isKnown);
-        this.tuned = tuner.fit(corpus);
+        this.tuned = tuner.fit(corpus, leftOut::add);
     }
 
     /** Returns whether data can be fine-tuned on: articles or single texts labelled {@code on-topic} and {@code spam}. */
@@ -163,8 +162,14 @@ public final class FineTuneRun {
         Baseline baseline = baseline(heldOut);
         Optional<String> forScratch = reasonForScratch(heldOut, bySite, baseline);
 
+        // With other names than the standard ones, the files list the settings that --from-scratch would compare.
+        Optional<Choice> choice = Candidates.defaults(data.corpus())
+                .select(data.corpus(), settings, (what, done, of) -> {})
+                .choice();
+
         progress.step("writing", 5, STEPS);
-        TrainedModel chosen = data.named(forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds));
+        TrainedModel chosen = data.named(forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds))
+                .withChoice(choice);
         for (Fold fold : forScratch.isPresent() ? scratchFolds : tunedFolds) {
             data.report(
                     fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold.predictions()), progress);
@@ -180,18 +185,25 @@ public final class FineTuneRun {
             warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
                     + base.name() + " model removes. Check it on other articles.");
         }
-        baseline.storyLoss(
-                        forScratch.isPresent() ? heldOut.ofScratch() : heldOut.ofTuned(),
-                        TopicSetting.keepsFilter(chosen.model()))
+        Optional<Decisions> ofChosen = forScratch.isPresent() ? heldOut.ofScratch() : heldOut.ofTuned();
+        boolean hasFilter = TopicSetting.keepsFilter(chosen.model());
+        ofChosen.flatMap(saved -> baseline.like(hasFilter)
+                        .flatMap(start -> TrainedModel.worseThanBase(base.name(), saved, start)))
+                .ifPresent(warnings::add);
+        baseline.storyLoss(ofChosen, hasFilter)
                 .ifPresent(loss -> warnings.add("THIS MODEL LOSES STORY TEXT: it " + loss.describe()
                         + ". Check the labels, or raise --drop-threshold."));
+        ObjectNode metrics = metrics(chosen, scratch, selection);
+        choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
+        Outcome.WithBase comparison = new Outcome.WithBase(
+                data.labels().named(base.model()),
+                base.name(),
+                selection,
+                selection,
+                forScratch.isPresent() ? List.of() : leftOut);
+        Function<List<Example>, Model> learner = forScratch.isPresent() ? settings.learner(corpus) : tuner::fit;
         return chosen.warned(warnings)
-                .outcome(
-                        data.corpus(),
-                        settings.columns(),
-                        metrics(chosen, scratch, selection),
-                        new Outcome.WithBase(data.labels().named(base.model()), base.name(), selection),
-                        data.named(forScratch.isPresent() ? settings.learner(corpus) : tuner::fit));
+                .outcome(data.corpus(), settings.columns(), metrics, comparison, data.named(learner));
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
@@ -223,9 +235,14 @@ public final class FineTuneRun {
             return Math.max(f1(unchanged), f1(anyTopic));
         }
 
-        /** Returns a candidate's clear loss against the base model, whose filter is on only if the candidate keeps it. */
+        /** Returns the decisions with the topic setting of a candidate. */
+        Optional<Decisions> like(boolean hasFilter) {
+            return hasFilter ? unchanged : anyTopic;
+        }
+
+        /** Returns a candidate's clear loss against the base model with the same topic setting. */
         Optional<StoryLoss> storyLoss(Optional<Decisions> candidate, boolean hasFilter) {
-            return (hasFilter ? unchanged : anyTopic)
+            return like(hasFilter)
                     .flatMap(before -> candidate.map(after -> StoryLoss.of(before, after)))
                     .filter(StoryLoss::isClear);
         }
@@ -306,8 +323,8 @@ public final class FineTuneRun {
     private Optional<String> objectionToScratch(Scored heldOut, Baseline baseline) {
         double lead = f1(heldOut.ofScratch()) - baseline.bestF1();
         if (lead <= 0) {
-            return Optional.of("training from scratch is " + (lead <= -VISIBLE ? "worse" : "no better") + " than the "
-                    + base.name() + " model");
+            return Optional.of("training from scratch is " + (lead <= -TrainedModel.VISIBLE ? "worse" : "no better")
+                    + " than the " + base.name() + " model");
         }
         if (baseline.storyLoss(heldOut.ofScratch(), false).isPresent()) {
             return Optional.of("training from scratch loses more story text");
@@ -326,7 +343,7 @@ public final class FineTuneRun {
         if (heldOut.lead() > 0) {
             return objectionToScratch(heldOut, baseline).orElse("training from scratch is not clearly better");
         }
-        return heldOut.lead() <= -VISIBLE
+        return heldOut.lead() <= -TrainedModel.VISIBLE
                 ? "its spam F1 is higher than from scratch"
                 : "training from scratch is not clearly better";
     }
@@ -366,7 +383,7 @@ public final class FineTuneRun {
                     + " has a held-out score. Evaluate them on other articles."
                     + (own == null
                             ? ""
-                            : " The " + base.name() + " model's own cross-validation gave spam F1 " + own + "."));
+                            : " The " + base.name() + " model's own cross-validation gave an F1 of " + own + "."));
         } else if (!known.isEmpty()) {
             warnings.add(known.size() + " of " + articles + " articles trained the " + base.name()
                     + " model; they are used for training but excluded from the comparison.");

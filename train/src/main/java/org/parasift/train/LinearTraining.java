@@ -77,7 +77,8 @@ record LinearTraining(
         if (!options.dropLabels().isEmpty()) {
             model = model.withDropLabels(options.dropLabels());
         }
-        return new TrainedModel(split, evaluation, thresholds.predictions(), model, warnings(tried.size()));
+        Evaluation withRemovals = evaluation.withDecisions(thresholds.predictions(), model.policy());
+        return new TrainedModel(split, withRemovals, thresholds.predictions(), model, warnings(tried.size()));
     }
 
     /** Returns calibrated out-of-fold predictions, fold by fold. */

@@ -18,7 +18,7 @@ public record ModelSelection(List<Candidate> candidates, String reason) {
     /**
      * A model's keep and drop decisions on held-out paragraphs, and whether it was chosen and written.
      *
-     * @param heldOut the decisions on the run's folds; empty if all articles trained the base model
+     * @param heldOut the decisions on the run's folds, or for single texts the predicted labels; empty if all articles trained the base model
      * @param unseenSites the decisions on folds by site; empty unless these were run in addition
      */
     public record Candidate(
@@ -35,6 +35,14 @@ public record ModelSelection(List<Candidate> candidates, String reason) {
             ObjectNode one = all.addObject().put("name", candidate.name()).put("chosen", candidate.chosen());
             candidate.heldOut().ifPresent(counts -> write(counts, one.putObject("heldOut")));
             candidate.unseenSites().ifPresent(counts -> write(counts, one.putObject("unseenSites")));
+        }
+    }
+
+    /** Adds the counts of each candidate to a written selection with the same candidates, under another key. */
+    void addTo(ObjectNode json, String key) {
+        for (int i = 0; i < candidates.size(); i++) {
+            ObjectNode one = (ObjectNode) json.path("candidates").path(i);
+            candidates.get(i).heldOut().ifPresent(counts -> write(counts, one.putObject(key)));
         }
     }
 

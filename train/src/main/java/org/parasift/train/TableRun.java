@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.train.ModelSelection.Candidate;
@@ -23,10 +22,11 @@ import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.tuning.LabelOptions;
+import org.parasift.train.internal.tuning.SpamSample;
 
 /**
  * Implements {@link FineTuneRun} for single texts. The fine-tuned model, the base model and one from scratch are compared
- * by the labels that {@code predict} would give.
+ * by the labels that {@code predict} would give, and by the rows that {@code clean} would remove.
  *
  * @param corpus the data with the standard labels
  */
@@ -35,7 +35,7 @@ record TableRun(
 
     private static final String SPAM = "spam";
 
-    /** A loss of spam F1 that gets a warning. */
+    /** A loss of label F1 that gets a warning. */
     private static final double NOTABLE = 0.02;
 
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
@@ -45,7 +45,8 @@ record TableRun(
         Split split = settings.split(corpus);
         progress.step("fine-tuning", 1, STEPS);
         FineTuner tuner = new FineTuner(base, settings.seed());
-        Model tuned = tuner.fit(corpus);
+        List<Example> leftOut = new ArrayList<>();
+        Model tuned = tuner.fit(corpus, leftOut::add);
 
         progress.step("cross-validating the fine-tuned model", 2, STEPS);
         ThresholdChoice thresholds = crossValidate(tuner, split, NetworkRows.hasSingleTexts(tuned), progress);
@@ -59,33 +60,27 @@ record TableRun(
         List<Prediction> ofBase = Fold.of(base, corpus.labels(), rows).predictions();
 
         progress.step("writing", 4, STEPS);
-        ModelSelection selection = new ModelSelection(
-                List.of(
-                        candidate(ModelSelection.FINE_TUNED, true, ofTuned),
-                        candidate(ModelSelection.FROM_SCRATCH, false, ofScratch),
-                        candidate(baseName, false, ofBase)),
-                "it learns your labels, and can also clean articles");
+        ModelSelection selection = selection(counts(ofTuned), counts(ofScratch), counts(ofBase));
+        Decisions removedByTuned = removals(ofTuned, tuned.policy());
+        Decisions removedByBase = removals(ofBase, base.policy());
+        ModelSelection removals = selection(removedByTuned, removalsFromScratch(ofScratch), removedByBase);
+        List<String> warnings = warnings(ofTuned, ofScratch, ofBase);
+        TrainedModel.worseThanBase(baseName, removedByTuned, removedByBase).ifPresent(warnings::add);
+        SpamSample.warning(tuned, base, baseName).ifPresent(warnings::add);
+
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
-        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
-        manifest.putAll(TrainingManifest.ofChoice(choice.map(Choice::lines).orElse(List.of())));
         TrainedModel trained = data.named(TrainedModel.fineTuned(
-                        thresholds.applyTo(tuned.withManifest(manifest)),
-                        baseName,
-                        corpus,
-                        settings.seed(),
-                        split,
-                        evaluation,
-                        ofTuned)
-                .warned(warnings(ofTuned, ofScratch, ofBase)));
+                        thresholds.applyTo(tuned), baseName, corpus, settings.seed(), split, evaluation, ofTuned)
+                .withChoice(choice)
+                .warned(warnings));
         ObjectNode metrics = trained.metrics().put("scoresOf", ModelSelection.FINE_TUNED);
-        selection.writeTo(metrics.putObject("selection"));
+        ObjectNode candidates = metrics.putObject("selection");
+        selection.writeTo(candidates);
+        removals.addTo(candidates, "removed");
         choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
-        return trained.outcome(
-                data.corpus(),
-                settings.columns(),
-                metrics,
-                new Outcome.WithBase(data.labels().named(base), baseName, selection),
-                data.named(tuner::fitTexts));
+        Outcome.WithBase comparison =
+                new Outcome.WithBase(data.labels().named(base), baseName, selection, removals, leftOut);
+        return trained.outcome(data.corpus(), settings.columns(), metrics, comparison, data.named(tuner::fitTexts));
     }
 
     private ThresholdChoice crossValidate(
@@ -102,8 +97,24 @@ record TableRun(
         return ThresholdChoice.of(folds, corpus.labels(), allowsThresholds ? options : LabelOptions.MOST_PROBABLE);
     }
 
-    private static Candidate candidate(String name, boolean isChosen, List<Prediction> predictions) {
-        return new Candidate(name, isChosen, Optional.of(counts(predictions)), Optional.empty());
+    private ModelSelection selection(Decisions ofTuned, Decisions ofScratch, Decisions ofBase) {
+        return new ModelSelection(
+                List.of(
+                        new Candidate(ModelSelection.FINE_TUNED, true, Optional.of(ofTuned), Optional.empty()),
+                        new Candidate(ModelSelection.FROM_SCRATCH, false, Optional.of(ofScratch), Optional.empty()),
+                        new Candidate(baseName, false, Optional.of(ofBase), Optional.empty())),
+                "it learns your labels, and can also clean articles");
+    }
+
+    private Decisions removals(List<Prediction> rows, DecisionPolicy policy) {
+        return Decisions.of(corpus.labels(), rows, policy).orElseThrow();
+    }
+
+    /** A label threshold above 0.5 raises the drop threshold of a linear model, so it removes only what it labels spam. */
+    private Decisions removalsFromScratch(List<Prediction> rows) {
+        return counts(rows.stream()
+                .map(row -> row.label().equals(SPAM) ? row.decided(corpus.labels(), DecisionPolicy.STANDARD) : row)
+                .toList());
     }
 
     /** Counts a row as dropped if its predicted label is spam. */

@@ -35,6 +35,10 @@ record TrainedModel(
 
     /** A warning counts any further labels. */
     private static final int NAMED_LABELS = 5;
+
+    /** A smaller difference in F1 may print as a tie. */
+    static final double VISIBLE = 0.001;
+
     /** Completes the manifest of a fine-tuned model with its data and scores. */
     static TrainedModel fineTuned(
             Model tuned,
@@ -74,6 +78,13 @@ record TrainedModel(
     TrainedModel warned(List<String> first) {
         List<String> all = Stream.concat(first.stream(), warnings.stream()).toList();
         return new TrainedModel(split, evaluation, predictions, model, all);
+    }
+
+    /** Returns a copy whose manifest lists the settings that were compared for a model from scratch. */
+    TrainedModel withChoice(Optional<Choice> choice) {
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        choice.ifPresent(made -> manifest.putAll(TrainingManifest.ofChoice(made.lines())));
+        return new TrainedModel(split, evaluation, predictions, model.withManifest(manifest), warnings);
     }
 
     /** Completes the run with the columns of its data, and with the warnings about its scores. */
@@ -129,6 +140,20 @@ record TrainedModel(
         return Optional.of("THE LABELS MAY BE REVERSED: the " + baseName + " model contradicts most labels of both"
                 + " classes. Label the story " + labels.story() + ", and what should be removed " + labels.spam()
                 + ".");
+    }
+
+    /** Returns a warning if the saved model has a visibly lower spam F1 on held-out rows than the one that it started from. */
+    static Optional<String> worseThanBase(String baseName, Decisions saved, Decisions base) {
+        if (base.f1() - saved.f1() < VISIBLE) {
+            return Optional.empty();
+        }
+        return Optional.of("the saved model is worse than the " + baseName
+                + " model at cleaning held-out rows: it removes " + removals(saved) + ", instead of " + removals(base)
+                + ". Add more rows of both labels, or keep using that model.");
+    }
+
+    private static String removals(Decisions counts) {
+        return counts.droppedSpam() + " spam and " + (counts.dropped() - counts.droppedSpam()) + " story rows";
     }
 
     /** Returns the warnings that depend only on the data. */

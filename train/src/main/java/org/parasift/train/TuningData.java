@@ -11,6 +11,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.tuning.CleaningLabels;
+import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
  * The data of a fine-tuning run, which works on {@link #standard}. Everything that leaves the run passes through this record,
@@ -40,6 +41,9 @@ record TuningData(Corpus corpus, CleaningLabels labels) {
                 corpus.labels(), corpus, rows, trained.evaluation().leaked(), model.policy());
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.put(TrainingManifest.LABELS, String.join(", ", corpus.labels()));
+        if (!corpus.plain()) {
+            manifest.put(LabelOptions.THRESHOLDS, LabelOptions.NO_THRESHOLDS);
+        }
         if (manifest.keySet().removeIf(key -> key.startsWith(TrainingManifest.F1))) {
             manifest.putAll(TrainingManifest.ofScores(evaluation.scores()));
         }

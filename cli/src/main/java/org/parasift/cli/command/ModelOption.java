@@ -262,8 +262,11 @@ public final class ModelOption {
      */
     public Model forLabels(Model read, Corpus data, Console console) {
         List<String> labels = data.spelledLike(read.labels()).labels();
-        if (!FineTuner.supports(read) || labels.size() != 2 || read.labels().containsAll(labels)) {
+        if (!FineTuner.supports(read) || read.labels().containsAll(labels)) {
             return withDropLabels(read);
+        }
+        if (CleaningLabels.STANDARD.sorted().containsAll(labels)) {
+            return withDropLabels(CleaningLabels.STANDARD.named(read));
         }
         try {
             Optional<CleaningLabels> found = CleaningLabels.of(labels, DropLabels.resolve(dropLabels, labels));

@@ -28,17 +28,24 @@ public final class ComparisonText {
 
     /** Formats the same, with the on-topic recall if the models remove spam. */
     public static String figures(PairedComparison comparison, Optional<StoryLoss> story, String one, String other) {
+        return figures(comparison, story, "on-topic", one, other);
+    }
+
+    /** Formats the same for another label of the story. */
+    public static String figures(
+            PairedComparison comparison, Optional<StoryLoss> story, String storyLabel, String one, String other) {
         StringBuilder text = new StringBuilder();
         List<List<String>> table = new ArrayList<>();
         table.add(List.of("", one, other, other + " - " + one, "95% CI"));
-        table.add(row(comparison.f1Name(), comparison.f1(), comparison.units()));
+        boolean isMacro = comparison.f1Name().startsWith("macro");
+        table.add(row(isMacro ? comparison.f1Name() : "spam F1", comparison.f1(), comparison.units()));
         story.ifPresent(loss -> table.add(List.of(
-                "on-topic recall",
+                storyLabel + " recall",
                 Figures.score(loss.keptBefore()),
                 Figures.score(loss.keptAfter()),
                 Figures.signed(loss.keptAfter() - loss.keptBefore()),
                 "-")));
-        String ranking = comparison.f1Name().startsWith("macro") ? "macro average precision" : "average precision";
+        String ranking = isMacro ? "macro average precision" : "average precision";
         table.add(row(ranking, comparison.averagePrecision(), comparison.units()));
         ScoreTable.table(text, table);
         return text + "\nonly " + one + " is correct on " + Figures.count(comparison.onlyA(), "row") + ", only " + other

@@ -15,10 +15,20 @@ public final class ScoreTable {
 
     /** Formats the metrics, confusion matrix, recall by kind, decisions and baselines. */
     public static String of(Evaluation evaluation) {
-        StringBuilder text = new StringBuilder("How well each label is predicted (1 is perfect)\n");
+        return of(evaluation, "How well each label is predicted", "label F1");
+    }
+
+    /** Formats the same for predictions whose labels say what cleaning removes. */
+    static String ofRemovals(Evaluation evaluation) {
+        return of(
+                evaluation, "How well cleaning follows each label, if what it removes counts as predicted spam", "F1");
+    }
+
+    private static String of(Evaluation evaluation, String heading, String f1) {
+        StringBuilder text = new StringBuilder(heading + " (1 is perfect)\n");
         Scores scores = evaluation.scores();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("label", "precision", "recall", "F1", "rows"));
+        rows.add(List.of("label", "precision", "recall", f1, "rows"));
         scores.perLabel()
                 .forEach((label, of) -> rows.add(List.of(
                         label,
@@ -48,7 +58,7 @@ public final class ScoreTable {
             text.append('\n');
         }
         evaluation.decided().ifPresent(decided -> decisions(text, decided));
-        baselines(text, evaluation);
+        baselines(text, evaluation, f1);
         return text.toString();
     }
 
@@ -79,7 +89,13 @@ public final class ScoreTable {
         text.append("What cleaning does with the rows (REVIEW is kept)\n");
         Decisions counts = decided.counts();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("decision", "rows", "spam", "other"));
+        String dropped = decided.policy().dropLabel();
+        List<String> labels = decided.scores().labels();
+        String story = labels.stream()
+                .filter(label -> !label.equals(dropped))
+                .findFirst()
+                .orElseThrow();
+        rows.add(List.of("decision", "rows", dropped, "other"));
         for (Decision decision : Decision.values()) {
             long all = counts.rows(decision);
             long spam = counts.spam(decision);
@@ -87,21 +103,21 @@ public final class ScoreTable {
         }
         table(text, rows);
         Map<String, Scores.Interval> intervals = decided.scores().intervals();
-        Scores.Interval f1 = intervals.get("f1 " + decided.policy().dropLabel());
+        Scores.Interval f1 = intervals.get("f1 " + dropped);
         text.append("thresholds: " + Figures.thresholds(decided.policy())
                 + "\ndropped spam: precision " + Figures.score(counts.precision())
-                + ", recall " + Figures.score(counts.recall()) + ", F1 " + withInterval(counts.f1(), f1)
-                + "\non-topic recall " + withInterval(counts.kept(), intervals.get("kept"))
+                + ", recall " + Figures.score(counts.recall()) + ", spam F1 " + withInterval(counts.f1(), f1)
+                + "\n" + story + " recall " + withInterval(counts.kept(), intervals.get("kept"))
                 + ", fraction to review " + Figures.score(counts.reviewedShare()) + "\n\n");
     }
 
-    private static void baselines(StringBuilder text, Evaluation evaluation) {
+    private static void baselines(StringBuilder text, Evaluation evaluation, String f1) {
         text.append("How the model compares with rule-based baselines\n");
         List<List<String>> rows = new ArrayList<>();
         List<String> labels = evaluation.scores().labels();
         List<String> head = new ArrayList<>(List.of("classifier", "accuracy", "macro F1"));
         if (labels.size() == 2) {
-            labels.forEach(label -> head.add("F1 " + label));
+            labels.forEach(label -> head.add(f1 + ": " + label));
         }
         rows.add(head);
         rows.add(row("this model", evaluation.scores()));

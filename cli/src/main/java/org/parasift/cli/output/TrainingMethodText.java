@@ -28,7 +28,7 @@ final class TrainingMethodText {
     }
 
     private static String thresholds(Model model) {
-        if (!model.manifest().containsKey(LabelOptions.THRESHOLDS)) {
+        if (!LabelOptions.hasSelectedThresholds(model.manifest())) {
             return "";
         }
         return "threshold chosen for macro F1: " + labelRule(model) + "\n"

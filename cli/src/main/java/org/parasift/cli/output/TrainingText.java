@@ -7,19 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
-import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.internal.summary.BaseComparison;
+import org.parasift.train.internal.run.Outcome;
 
 /** Formats the summary of a training run. */
 public final class TrainingText {
@@ -65,27 +62,23 @@ public final class TrainingText {
 
     /** Describes such a run without the {@linkplain #nextCommand next command}. */
     public static String details(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
-        TrainRun.Result result = run.training();
-        return data(result, from)
-                + (result.evaluation().onTrainingData() ? "" : ScoreTable.of(result.evaluation()) + "\n")
-                + conclusion(run, "", toFile);
+        return new FineTuningText(run, Optional.empty(), List.of()).details(from, toFile);
     }
 
     /** Describes such a run without its score tables, so that it fits on one screen. */
     public static String brief(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
-        String more = "more      add --report FILE.html, or redirect the output, for all scores\n";
-        return rows(run.training(), from) + "\n" + conclusion(run, more, toFile);
+        return new FineTuningText(run, Optional.empty(), List.of()).brief(from, toFile);
     }
 
-    private static String conclusion(FineTuneRun.Result run, String more, boolean toFile) throws IOException {
-        boolean isPlain = run.training().corpus().plain();
-        return table(run.selection(), isPlain)
-                + fineTuning(run.training().model())
-                + more
-                + written(run.training(), toFile)
-                + BaseComparison.of(run.selection())
-                        .map(comparison -> GainText.overBase(comparison, isPlain))
-                        .orElse("");
+    /** Describes such a run with everything that it compared, and briefly if asked to. */
+    public static String of(
+            TrainRun.Result result, Outcome.WithBase compared, Path from, boolean toFile, boolean isBrief)
+            throws IOException {
+        FineTuningText text = new FineTuningText(
+                new FineTuneRun.Result(result, compared.selection()),
+                Optional.of(compared.removals()),
+                compared.leftOut());
+        return isBrief ? text.brief(from, toFile) : text.details(from, toFile);
     }
 
     /** Describes what fine-tuning did to the topic filter, and which labels it left out. Empty for other models. */
@@ -99,7 +92,7 @@ public final class TrainingText {
                                 + " whose wording is that of the story, such as an appended article\n");
     }
 
-    private static String data(TrainRun.Result result, Path from) {
+    static String data(TrainRun.Result result, Path from) {
         return rows(result, from) + heldOut(result.split());
     }
 
@@ -124,7 +117,7 @@ public final class TrainingText {
         return "held out  by " + unit + ": " + distributed + ", " + Figures.count(split.folds(), "fold") + "\n\n";
     }
 
-    private static String rows(TrainRun.Result result, Path from) {
+    static String rows(TrainRun.Result result, Path from) {
         Corpus corpus = result.corpus();
         int counted = corpus.counted().size();
         int left = corpus.examples().size() - counted;
@@ -139,40 +132,12 @@ public final class TrainingText {
         return "unseen sites: accuracy " + Figures.score(scores.accuracy()) + ", macro F1 "
                 + Figures.score(scores.macroF1())
                 + (scores.labels().contains("spam")
-                        ? ", spam F1 " + Figures.score(scores.label("spam").f1())
+                        ? ", label F1 " + Figures.score(scores.label("spam").f1())
                         : "")
                 + "\n\n";
     }
 
-    private static String table(ModelSelection selection, boolean isPlain) {
-        boolean sites = selection.candidates().stream()
-                .anyMatch(one -> one.unseenSites().isPresent());
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("model", "spam F1", "on-topic recall", "unseen sites: spam F1", "on-topic recall"));
-        String chosen = "";
-        for (ModelSelection.Candidate one : selection.candidates()) {
-            chosen = one.chosen() ? one.name() : chosen;
-            rows.add(List.of(
-                    one.name(),
-                    cell(one.heldOut(), Decisions::f1),
-                    cell(one.heldOut(), Decisions::kept),
-                    cell(one.unseenSites(), Decisions::f1),
-                    cell(one.unseenSites(), Decisions::kept)));
-        }
-        StringBuilder text = new StringBuilder(
-                isPlain
-                        ? "How well each model labels held-out texts (1 is perfect)\n"
-                        : "How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
-        ScoreTable.table(
-                text, rows.stream().map(row -> sites ? row : row.subList(0, 3)).toList());
-        return text + "\nchosen    " + chosen + ": " + selection.reason() + "\n";
-    }
-
-    private static String cell(Optional<Decisions> counts, ToDoubleFunction<Decisions> metric) {
-        return counts.map(known -> Figures.score(metric.applyAsDouble(known))).orElse("-");
-    }
-
-    private static String written(TrainRun.Result result, boolean toFile) throws IOException {
+    static String written(TrainRun.Result result, boolean toFile) throws IOException {
         StringBuilder text = new StringBuilder(TrainingMethodText.of(result.model()));
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append("wrote     " + (toFile ? result.modelFile() : "standard output") + " ("

@@ -159,6 +159,12 @@ public record Evaluation(
         return new Evaluation(rescored, articles, paragraphs, scored, leaked, baselines, decided);
     }
 
+    /** Returns a copy that also scores the decisions of a policy, given the predictions behind this evaluation. */
+    public Evaluation withDecisions(List<Prediction> predictions, DecisionPolicy policy) {
+        Optional<Decided> own = decided(predictions, scores, policy, Intervals.ALL);
+        return new Evaluation(scores, articles, paragraphs, scored, leaked, baselines, own);
+    }
+
     /** Returns the counted rows outside the {@code leaked} training articles, or all counted rows if there are no others. */
     public static List<Example> unseen(Corpus corpus, Collection<String> leaked) {
         Set<String> copies = new HashSet<>(leaked);

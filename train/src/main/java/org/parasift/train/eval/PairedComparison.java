@@ -170,15 +170,20 @@ public record PairedComparison(
         String better = lead > 0 ? nameB : nameA;
         if (isClear()) {
             return better + " is better than " + (lead > 0 ? nameA : nameB) + ": the 95% interval of the difference in "
-                    + f1Name
+                    + metric()
                     + " excludes 0, and a permutation test by " + units.name + " gives p = "
                     + String.format(Locale.ROOT, "%.3f", chance) + ".";
         }
         long needed = needed();
         return "Undecided: " + count(units.all) + " do not show which is better"
                 + (needed > units.all
-                        ? "; confirming " + better + "'s lead in " + f1Name + " would take about " + needed + "."
+                        ? "; confirming " + better + "'s lead in " + metric() + " would take about " + needed + "."
                         : ".");
+    }
+
+    /** Uses the manual's name, because predictions of spam are compared by what cleaning removes. */
+    private String metric() {
+        return f1Name.equals("F1 of " + Baselines.SPAM) ? "spam F1" : f1Name;
     }
 
     private String count(int number) {

@@ -40,7 +40,7 @@ record DataSections(ReportData report) {
                 .unlessZero("unsureArticles", corpus.plain() ? 0 : unsureArticles, "further article")
                 .and("split", report.split().map(DataSections::split))
                 .and("leaked", String.join(", ", NumberFormats.first(SHOWN, leaked)))
-                .and("decisions", report.ofSpam() ? decisions() : false);
+                .and("decisions", report.removals().map(this::decisions));
     }
 
     private static View split(Split split) {
@@ -49,10 +49,8 @@ record DataSections(ReportData report) {
                 .and("groups", NumberFormats.count(split.groups(), "group"));
     }
 
-    private View decisions() {
+    private View decisions(Decisions counts) {
         DecisionPolicy policy = report.model().policy();
-        Decisions counts =
-                Decisions.of(report.labels(), report.predictions(), policy).orElseThrow();
         List<List<String>> rows = new ArrayList<>();
         for (Decision decision : Decision.values()) {
             long all = counts.rows(decision);
@@ -65,7 +63,7 @@ record DataSections(ReportData report) {
                         NumberFormats.count(all - spam)));
             }
         }
-        return View.table(List.of("decision", "rows", "actual spam", "actual other"), rows);
+        return View.table(List.of("decision", "rows", "actual " + policy.dropLabel(), "actual other"), rows);
     }
 
     View confusion() {
@@ -90,12 +88,13 @@ record DataSections(ReportData report) {
                         NumberFormats.score(of.recall()),
                         NumberFormats.score(of.f1()),
                         NumberFormats.count(of.support()))));
-        View perLabel = View.table(List.of("label", "precision", "recall", "F1", "rows"), rows);
+        View perLabel = View.table(
+                List.of("label", "precision", "recall", report.scoresLabels() ? "label F1" : "F1", "rows"), rows);
         List<List<String>> rules = new ArrayList<>();
         rules.add(rule("this model", scores));
         report.evaluation().baselines().forEach((name, of) -> rules.add(rule(name, of)));
         View baselines = View.table(
-                List.of("classifier", "accuracy", "macro F1", report.ofSpam() ? "spam F1" : "lowest F1"), rules);
+                List.of("classifier", "accuracy", "macro F1", report.ofSpam() ? report.f1Name() : "lowest F1"), rules);
         return View.of("matrix", matrix)
                 .and("tables", List.of(perLabel, baselines))
                 .and("accuracy", NumberFormats.score(scores.accuracy()) + Charts.interval(scores, "accuracy"))

@@ -97,7 +97,8 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
         Optional<PairedComparison> doubling = half.isEmpty() || all.isEmpty()
                 ? Optional.empty()
                 : Optional.of(PairedComparison.of(labels, half, all, SamplingUnits.of(corpus), seed));
-        return new LearningCurve(spam ? "F1 of spam" : "macro F1", folds, points, doubling);
+        return new LearningCurve(
+                spam ? (corpus.plain() ? "label F1" : "spam F1") : "macro F1", folds, points, doubling);
     }
 
     /** States whether labelling more data is likely to help. */

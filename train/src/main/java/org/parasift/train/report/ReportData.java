@@ -6,6 +6,7 @@ import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.tuning.LabelOptions;
@@ -41,12 +42,22 @@ interface ReportData {
     /** Returns whether a report scores the predicted labels, as its training run did, instead of what cleaning removes. */
     static boolean scoresLabels(Model model, Optional<Split> split) {
         return split.isPresent()
-                && (model.manifest().containsKey(LabelOptions.THRESHOLDS)
+                && (LabelOptions.hasSelectedThresholds(model.manifest())
                         || split.get().name().equals("text"));
     }
 
     default boolean scoresLabels() {
         return scoresLabels(model(), split());
+    }
+
+    /** Returns the name of the F1 of spam that the report's scores have. */
+    default String f1Name() {
+        return scoresLabels() ? "label F1" : "spam F1";
+    }
+
+    /** Counts what cleaning does with the rows, if the model removes one of two labels. */
+    default Optional<Decisions> removals() {
+        return Decisions.of(labels(), predictions(), model().policy());
     }
 
     /** Returns the number of scored articles. */

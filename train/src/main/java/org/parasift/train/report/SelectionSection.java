@@ -9,10 +9,11 @@ import org.parasift.train.ModelSelection;
 import org.parasift.train.ModelSelection.Candidate;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.report.internal.NumberFormats;
 
-/** The candidate models that training compared, and why one was chosen. */
-record SelectionSection(ModelSelection selection, Model model) {
+/** The candidate models that training compared, and why one was chosen. Those for single texts are scored by their labels. */
+record SelectionSection(ModelSelection selection, Model model, boolean isPlain) {
     View view() {
         List<View> tables = new ArrayList<>();
         table("held-out folds", Candidate::heldOut).ifPresent(tables::add);
@@ -40,6 +41,10 @@ record SelectionSection(ModelSelection selection, Model model) {
                     own.map(of -> NumberFormats.score(of.f1())).orElse("–"),
                     own.map(of -> NumberFormats.percent(of.kept())).orElse("–")));
         }
-        return Optional.of(View.table(List.of(heading, "spam F1", "on-topic recall"), rows));
+        String story = CleaningLabels.of(model).story();
+        List<String> head = isPlain
+                ? List.of(heading, "label F1", "labelled " + story + " correctly")
+                : List.of(heading, "spam F1", story + " recall");
+        return Optional.of(View.table(head, rows));
     }
 }

@@ -10,6 +10,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.eval.Baselines;
+import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
@@ -41,10 +42,24 @@ record SummarySection(ReportData report, Optional<BaseComparison> existing) {
                 .and("existing", existing.map(SummarySection::existingModel))
                 .and("chart", chart().html())
                 .and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
+                .and("f1Name", report.f1Name())
+                .and("scoresLabels", report.scoresLabels())
+                .and(
+                        "removals",
+                        report.removals()
+                                .filter(any -> report.scoresLabels() || !report.ofSpam())
+                                .map(SummarySection::removals))
                 .and(
                         "customThresholds",
                         !report.scoresLabels() && !report.model().policy().equals(DecisionPolicy.STANDARD))
                 .and("trainedOn", trainedOn.orElse(""));
+    }
+
+    /** Describes what cleaning removes, where the main scores describe something else. */
+    private static View removals(Decisions counts) {
+        return View.of("recall", NumberFormats.percent(counts.recall()))
+                .and("lost", NumberFormats.percent(1 - counts.kept()))
+                .and("score", NumberFormats.score(counts.f1()));
     }
 
     private static View existingModel(BaseComparison comparison) {
@@ -61,6 +76,14 @@ record SummarySection(ReportData report, Optional<BaseComparison> existing) {
                     tile("Macro F1", NumberFormats.score(scores.macroF1())));
         }
         Scores.PerLabel spam = scores.label(ReportData.SPAM);
+        if (report.scoresLabels() && report.removals().isPresent()) {
+            Decisions removed = report.removals().get();
+            return List.of(
+                    tile("Label F1", NumberFormats.score(spam.f1())),
+                    tile("Spam F1", NumberFormats.score(removed.f1())),
+                    tile("Spam removed", NumberFormats.percent(removed.recall())),
+                    tile("Other text kept", NumberFormats.percent(removed.kept())));
+        }
         return List.of(
                 tile("Spam F1", NumberFormats.score(spam.f1())),
                 tile("Spam precision", NumberFormats.percent(spam.precision())),
@@ -79,14 +102,15 @@ record SummarySection(ReportData report, Optional<BaseComparison> existing) {
     private BarChart chart() {
         List<BarChart.Bar> bars = new ArrayList<>();
         bars.add(bar("this model", report.evaluation().scores(), true));
-        report.evaluation().baselines().forEach((name, scores) -> bars.add(bar(name, scores, false)));
-        existing.ifPresent(comparison -> {
+        report.evaluation().baselines().forEach((rule, scores) -> bars.add(bar(rule, scores, false)));
+        existing.filter(any -> report.ofSpam()).ifPresent(comparison -> {
             double f1 = comparison.base().f1();
             bars.add(new BarChart.Bar(
                     "", comparison.name() + " (no interval)", f1, f1, f1, NumberFormats.score(f1), false));
         });
         bars.sort(Comparator.comparingDouble(bar -> -bar.value()));
-        return new BarChart((report.ofSpam() ? "Spam F1" : "Accuracy") + ", with 95% intervals", bars);
+        String name = report.scoresLabels() ? "Label F1" : "Spam F1";
+        return new BarChart((report.ofSpam() ? name : "Accuracy") + ", with 95% intervals", bars);
     }
 
     private BarChart.Bar bar(String name, Scores scores, boolean highlighted) {

@@ -8,7 +8,6 @@ import java.util.Set;
 import org.parasift.cli.internal.LabelAgreementText;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
@@ -23,10 +22,11 @@ import org.parasift.train.report.Report;
  * Describes a run of {@code train} whose model gives each row one label.
  *
  * @param result the outcome as it was saved
+ * @param route the line that names the method
  * @param from the data
  * @param toFile false if the model goes to standard output
  */
-record FinishedRun(Outcome.SingleLabel outcome, TrainRun.Result result, Path from, boolean toFile) {
+record FinishedRun(Outcome.SingleLabel outcome, TrainRun.Result result, String route, Path from, boolean toFile) {
     boolean isFineTuned() {
         return selection().filter(ModelSelection::fineTuned).isPresent();
     }
@@ -43,17 +43,16 @@ record FinishedRun(Outcome.SingleLabel outcome, TrainRun.Result result, Path fro
         boolean resultOnStandardOutput = !toFile || reportOnStandardOutput;
         String next = toFile ? TrainingText.nextCommand(result, reading) : "";
         if (outcome.comparison() instanceof Outcome.WithBase compared) {
-            FineTuneRun.Result run = new FineTuneRun.Result(result, compared.selection());
             // On a terminal, the details would scroll the result off the screen.
-            String summary = Headline.isOnTerminal(console, resultOnStandardOutput)
-                    ? TrainingText.brief(run, from, toFile)
-                    : TrainingText.details(run, from, toFile);
+            boolean isBrief = Headline.isOnTerminal(console, resultOnStandardOutput);
+            String summary = route + TrainingText.of(result, compared, from, toFile, isBrief);
             String ending = result.corpus().plain() ? "" : ownLabels(compared);
             console.describe(summary + ending + next, resultOnStandardOutput);
         } else if (outcome.comparison() instanceof Outcome.AmongSettings compared) {
-            String summary = TrainingText.details(result, compared.choice(), compared.unseenSites(), from, toFile)
+            String summary = route
+                    + TrainingText.details(result, compared.choice(), compared.unseenSites(), from, toFile)
                     + encoder.summary(result.model().recipe());
-            new Headline(Headline.scores(result.evaluation().scores()), result.warnings(), next)
+            new Headline(Headline.scores(result.evaluation()), result.warnings(), next)
                     .print(console, summary + next, resultOnStandardOutput);
         }
     }

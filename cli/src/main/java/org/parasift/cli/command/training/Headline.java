@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
+import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 
@@ -40,12 +41,17 @@ record Headline(String result, List<String> warnings, String next) {
         return "result    " + result + caveat + "\n" + next + "\n";
     }
 
-    /** Describes the predicted labels. F1 comes first, because accuracy hides errors on a rare label. */
-    static String scores(Scores scores) {
+    /** Describes the predicted labels, and what cleaning removes. F1 comes first, because accuracy hides errors on a rare label. */
+    static String scores(Evaluation evaluation) {
+        Scores scores = evaluation.scores();
         String first = scores.labels().contains(SPAM)
-                ? "spam F1 " + Figures.score(scores.label(SPAM).f1())
+                ? "label F1 " + Figures.score(scores.label(SPAM).f1())
                 : "macro F1 " + Figures.score(scores.macroF1());
-        return first + ", accuracy " + Figures.score(scores.accuracy()) + HELD_OUT;
+        String removed = evaluation
+                .decided()
+                .map(decided -> ", spam F1 " + Figures.score(decided.counts().f1()))
+                .orElse("");
+        return first + removed + ", accuracy " + Figures.score(scores.accuracy()) + HELD_OUT;
     }
 
     static String scores(MultiLabelScores scores) {

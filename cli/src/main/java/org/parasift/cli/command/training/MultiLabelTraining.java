@@ -54,6 +54,7 @@ final class MultiLabelTraining {
     void print(
             Console console,
             MultiLabelRun.Result result,
+            String route,
             MultiLabelCorpus corpus,
             EncoderTraining encoder,
             List<String> reading,
@@ -64,7 +65,8 @@ final class MultiLabelTraining {
                 separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
         String next =
                 toFile ? TrainingText.nextCommand("predict", result.files().get(0), options) : "";
-        String details = MultiLabelText.details(result, corpus, toFile)
+        String details = route
+                + MultiLabelText.details(result, corpus, toFile)
                 + encoder.summary(result.classifier().recipe());
         new Headline(Headline.scores(result.chosen().scores()), result.warnings(), next)
                 .print(console, details + next, !toFile);

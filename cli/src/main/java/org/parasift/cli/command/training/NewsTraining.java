@@ -43,8 +43,9 @@ record NewsTraining(Console console, Path output) {
         warnings.forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append(ModelOption.writeAndDescribe(console, result.model(), output));
         NewsPreset.Part strictest = result.parts().get(result.parts().size() - 1);
-        text.append(TrainingText.gainOverBuiltIn(corpus, strictest.evaluation().scores()));
-        describe(Headline.scores(strictest.evaluation().scores()) + " by " + strictest.name(), warnings, text, reading);
+        text.append(TrainingText.gainOverBuiltIn(
+                corpus, strictest.evaluation().decided().orElseThrow().scores()));
+        describe(Headline.scores(strictest.evaluation()) + " by " + strictest.name(), warnings, text, reading);
     }
 
     /** Implements {@code --shipped}: rebuilds the built-in model and compares the result with the one in this build. */

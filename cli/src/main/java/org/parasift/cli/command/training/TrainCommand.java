@@ -338,13 +338,14 @@ public final class TrainCommand extends BaseCommand {
             result = training.run();
         }
         List<String> reading = columns.forFilesLike(from, !corpus.plain());
+        String route = "method    " + result.reason() + "\n";
         if (result.outcome() instanceof Outcome.MultiLabel outcome) {
             multiLabel.print(
-                    console, outcome.save(to), Objects.requireNonNull(severalLabels), encoder, reading, toFile);
+                    console, outcome.save(to), route, Objects.requireNonNull(severalLabels), encoder, reading, toFile);
         } else if (result.outcome() instanceof Outcome.Tribuo outcome) {
-            TribuoTraining.print(console, corpus, from, method().trainers.get(0), outcome.save(to));
+            TribuoTraining.print(console, route, corpus, from, method().trainers.get(0), outcome.save(to));
         } else if (result.outcome() instanceof Outcome.SingleLabel outcome) {
-            finish(new FinishedRun(outcome, outcome.save(to), from, toFile), reading, findings);
+            finish(new FinishedRun(outcome, outcome.save(to), route, from, toFile), reading, findings);
         }
     }
 

@@ -23,11 +23,12 @@ final class TribuoTraining {
     }
 
     /** Prints the summary of a run. */
-    static void print(Console console, Corpus corpus, Path from, TrainerSpec trainer, TribuoRun.Result result)
+    static void print(
+            Console console, String route, Corpus corpus, Path from, TrainerSpec trainer, TribuoRun.Result result)
             throws IOException {
         String next = "use it    load " + result.files().get(0) + " with Tribuo's Model.deserializeFromFile\n";
-        new Headline(Headline.scores(result.evaluation().scores()), result.warnings(), next)
-                .print(console, summary(corpus, from, trainer, result), false);
+        new Headline(Headline.scores(result.evaluation()), result.warnings(), next)
+                .print(console, route + summary(corpus, from, trainer, result), false);
     }
 
     private static String summary(Corpus corpus, Path from, TrainerSpec trainer, TribuoRun.Result result) {

@@ -88,8 +88,20 @@ public sealed interface Outcome {
      */
     record AmongSettings(Optional<Choice> choice, Optional<Scores> unseenSites) implements Comparison {}
 
-    /** The comparison of a fine-tuned model with its base and with a model from scratch. */
-    record WithBase(Model base, String baseName, ModelSelection selection) implements Comparison {}
+    /**
+     * The comparison of a fine-tuned model with its base and with a model from scratch.
+     *
+     * @param selection the candidates, scored by their labels for single texts, and by what they remove for articles
+     * @param removals the same candidates, always scored by what they remove
+     * @param leftOut the spam rows that the saved model has not learned for articles
+     */
+    record WithBase(
+            Model base, String baseName, ModelSelection selection, ModelSelection removals, List<Example> leftOut)
+            implements Comparison {
+        public WithBase {
+            leftOut = List.copyOf(leftOut);
+        }
+    }
 
     /** A model that gives each text any number of labels. */
     record MultiLabel(

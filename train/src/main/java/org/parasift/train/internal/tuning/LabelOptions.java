@@ -1,6 +1,7 @@
 package org.parasift.train.internal.tuning;
 
 import java.util.List;
+import java.util.Map;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -17,8 +18,16 @@ public record LabelOptions(boolean choosesThresholds, List<String> dropLabels) {
     /** The manifest key that says how the label thresholds were selected. */
     public static final String THRESHOLDS = "labelThresholds";
 
+    /** The value of that key if none were selected, although a run from scratch would select some. */
+    public static final String NO_THRESHOLDS = "none: the model is for cleaning";
+
     public LabelOptions {
         dropLabels = List.copyOf(dropLabels);
+    }
+
+    /** Returns whether the run that wrote a manifest selected label thresholds. */
+    public static boolean hasSelectedThresholds(Map<String, String> manifest) {
+        return !manifest.getOrDefault(THRESHOLDS, NO_THRESHOLDS).equals(NO_THRESHOLDS);
     }
 
     /**

@@ -1,0 +1,139 @@
+package org.parasift.cli.output;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import org.parasift.train.FineTuneRun;
+import org.parasift.train.ModelSelection;
+import org.parasift.train.ModelSelection.Candidate;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.summary.BaseComparison;
+import org.parasift.train.internal.summary.RowPlace;
+import org.parasift.train.internal.tuning.CleaningLabels;
+
+/**
+ * Formats the summary of a run that compared a fine-tuned model with its base and with one from scratch.
+ *
+ * @param removals what the candidates remove, if the run's own selection counts the labels of single texts
+ * @param leftOut the rows that fine-tuning did not learn for articles
+ */
+record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals, List<Example> leftOut) {
+    // Of the rows that were left out, some are quoted, and some more are listed by their line.
+    private static final int NAMED_ROWS = 3;
+    private static final int NAMED_LINES = 20;
+
+    String details(Path from, boolean toFile) throws IOException {
+        Evaluation evaluation = run.training().evaluation();
+        boolean scoresRemovals = !corpus().plain() && run.selection().fineTuned();
+        String scores = scoresRemovals ? ScoreTable.ofRemovals(evaluation) : ScoreTable.of(evaluation);
+        return TrainingText.data(run.training(), from)
+                + (evaluation.onTrainingData() ? "" : scores + "\n")
+                + conclusion("", toFile);
+    }
+
+    String brief(Path from, boolean toFile) throws IOException {
+        String more = "more      add --report FILE.html, or redirect the output, for all scores\n";
+        return TrainingText.rows(run.training(), from) + "\n" + conclusion(more, toFile);
+    }
+
+    private String conclusion(String more, boolean toFile) throws IOException {
+        return candidates()
+                + TrainingText.fineTuning(run.training().model())
+                + leftOutRows()
+                + more
+                + TrainingText.written(run.training(), toFile)
+                + BaseComparison.of(run.selection()).map(this::gain).orElse("");
+    }
+
+    private String gain(BaseComparison selected) {
+        return corpus().plain()
+                ? GainText.overBase(selected, removals.flatMap(BaseComparison::of), story())
+                : GainText.overBase(selected, story());
+    }
+
+    private String candidates() {
+        ModelSelection selection = run.selection();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(new ArrayList<>(List.of("model")));
+        selection.candidates().forEach(one -> rows.add(new ArrayList<>(List.of(one.name()))));
+        StringBuilder text = new StringBuilder();
+        if (corpus().plain()) {
+            text.append("How well each model labels held-out texts (label F1), and cleans them (1 is perfect)\n");
+            addColumn(rows, "label F1", selection, Candidate::heldOut, Decisions::f1);
+            removals.ifPresent(removed -> addRemovals(rows, "", removed, Candidate::heldOut));
+        } else {
+            text.append("How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
+            addRemovals(rows, "", selection, Candidate::heldOut);
+        }
+        if (selection.candidates().stream().anyMatch(one -> one.unseenSites().isPresent())) {
+            addRemovals(rows, "unseen sites: ", selection, Candidate::unseenSites);
+        }
+        ScoreTable.table(text, rows);
+        String chosen = selection.candidates().stream()
+                .filter(Candidate::chosen)
+                .map(Candidate::name)
+                .findFirst()
+                .orElse("");
+        return text + "\nchosen    " + chosen + ": " + selection.reason() + "\n";
+    }
+
+    private void addRemovals(
+            List<List<String>> rows,
+            String prefix,
+            ModelSelection of,
+            Function<Candidate, Optional<Decisions>> counts) {
+        addColumn(rows, prefix + "spam F1", of, counts, Decisions::f1);
+        addColumn(rows, story() + " recall", of, counts, Decisions::kept);
+    }
+
+    private static void addColumn(
+            List<List<String>> rows,
+            String heading,
+            ModelSelection of,
+            Function<Candidate, Optional<Decisions>> counts,
+            ToDoubleFunction<Decisions> metric) {
+        rows.get(0).add(heading);
+        for (int i = 0; i < of.candidates().size(); i++) {
+            Optional<Decisions> own = counts.apply(of.candidates().get(i));
+            rows.get(i + 1)
+                    .add(own.map(known -> Figures.score(metric.applyAsDouble(known)))
+                            .orElse("-"));
+        }
+    }
+
+    private String leftOutRows() {
+        StringBuilder text = new StringBuilder();
+        List<Example> rows =
+                leftOut.stream().sorted(Comparator.comparingLong(Example::line)).toList();
+        rows.stream()
+                .limit(NAMED_ROWS)
+                .forEach(row -> text.append("          " + RowPlace.quote(corpus(), row) + "\n"));
+        if (rows.size() > NAMED_ROWS) {
+            List<String> lines = rows.stream()
+                    .skip(NAMED_ROWS)
+                    .map(row -> Long.toString(row.line()))
+                    .distinct()
+                    .toList();
+            text.append("          and in the lines "
+                    + String.join(", ", lines.subList(0, Math.min(NAMED_LINES, lines.size())))
+                    + (lines.size() > NAMED_LINES ? ", ...\n" : "\n"));
+        }
+        return text.toString();
+    }
+
+    private Corpus corpus() {
+        return run.training().corpus();
+    }
+
+    private String story() {
+        return CleaningLabels.of(run.training().model()).story();
+    }
+}
