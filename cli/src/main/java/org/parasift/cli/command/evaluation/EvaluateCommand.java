@@ -9,10 +9,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
@@ -45,12 +47,13 @@ import picocli.CommandLine.Parameters;
         name = "evaluate",
         header = "Scores a model on labelled data.",
         description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines, and the"
-                + " fraction of each label's characters that 'clean' removes. Articles that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
+                + " fraction of each label's characters that 'clean' removes, and lists the worst mistakes. Articles that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
                 + " the scores of each label.",
         footer = """
 
                 Examples:
                   parasift evaluate articles.csv --report report.html
+                  parasift evaluate paragraphs.csv --drop-label junk
                   parasift evaluate articles.csv -m articles.psm --json scores.json""")
 public final class EvaluateCommand extends BaseCommand {
     @Parameters(paramLabel = "DATA", description = DataOptions.DATA)
@@ -101,7 +104,8 @@ public final class EvaluateCommand extends BaseCommand {
         Optional<RemovedCharacters> removed = evaluation.decided().map(any -> removedCharacters(classifier, result));
         String text = text(classifier.model(), corpus, evaluation)
                 + averagePrecisions(labels, result.predictions())
-                + removed.map(counts -> "\n" + counts.text()).orElse("");
+                + removed.map(counts -> "\n" + counts.text()).orElse("")
+                + WorstMistakes.of(corpus, labels, result.predictions());
         if (report.instead()) {
             console.say(text.stripTrailing());
         } else {
@@ -142,9 +146,15 @@ public final class EvaluateCommand extends BaseCommand {
                     + ", counted as missed");
         }
         EncoderMessages.encode(console, classifier.recipe(), corpus.texts());
-        MultiLabelScores scores = MultiLabelScores.of(classifier, corpus);
+        List<MultiLabelPrediction> predictions = IntStream.range(0, corpus.size())
+                .parallel()
+                .mapToObj(i -> classifier.predict(corpus.text(i)))
+                .toList();
+        MultiLabelScores scores = MultiLabelScores.of(
+                IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList(),
+                predictions.stream().map(MultiLabelPrediction::labels).toList());
         String text = corpus.texts().name() + ": " + Figures.count(scores.texts(), "text") + " scored\n\n"
-                + MultiLabelText.scores(scores, Integer.MAX_VALUE);
+                + MultiLabelText.scores(scores, Integer.MAX_VALUE) + WorstMistakes.of(corpus, predictions);
         json.write(console, text, scores::toJson);
     }
 
