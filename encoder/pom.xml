@@ -116,7 +116,8 @@
                   <includes>
                     <include>ai/djl/huggingface/tokenizers/jni/TokenizersLibrary.class</include>
                     <include>ai/djl/huggingface/tokenizers/jni/CharSpan.class</include>
-                    <include>native/**</include>
+                    <!-- tokenizers.dll imports none of the GCC libraries next to it, which are under the GPL. -->
+                    <include>native/**/*tokenizers.*</include>
                   </includes>
                 </filter>
               </filters>

@@ -51,13 +51,8 @@ final class NativeLibraries {
 
     @SuppressWarnings("restricted") // the program's manifest enables native access
     private static void loadTokenizers(Path folder) throws IOException {
-        List<String> libraries = SYSTEM.equals("win")
-                ? List.of("libwinpthread-1", "libgcc_s_seh-1", "libstdc++-6", "tokenizers")
-                : List.of("tokenizers");
-        for (String library : libraries) {
-            Path copy = extract(TokenizersLibrary.class, "/native/lib/" + PLATFORM + "/cpu/", library, folder);
-            System.load(copy.toString());
-        }
+        Path copy = extract(TokenizersLibrary.class, "/native/lib/" + PLATFORM + "/cpu/", "tokenizers", folder);
+        System.load(copy.toString());
     }
 
     private static void loadRuntime(Path folder) throws IOException {
