@@ -1,5 +1,6 @@
 package org.parasift.encoder.internal;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -20,46 +21,99 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.EncoderRuntime;
 
-/** The files of an encoder, as Hugging Face publishes them. */
-record EncoderFolder(Path path, String graph, String hash, EncoderSettings settings) implements EncoderRuntime.Folder {
+/**
+ * The files of an encoder, as Hugging Face publishes them.
+ *
+ * @param weights the files in which the graph keeps its weights, if it has any besides its own
+ * @param hash the hash that a model stores
+ * @param fullHash the hash of all that determines the vectors, which that of a model of release 0.9.0 may not be
+ */
+record EncoderFolder(
+        Path path, String graph, List<Path> weights, String hash, String fullHash, EncoderSettings settings)
+        implements EncoderRuntime.Folder {
     /** In order of preference. Full precision comes first, because it varies least between processors. */
     private static final List<String> USUAL_GRAPHS =
             List.of("onnx/model.onnx", "model.onnx", "onnx/model_quantized.onnx", "model_quantized.onnx");
 
     private static final String LFS_POINTER = "version https://git-lfs";
 
-    /** Encoders by hash. Models have no close method, so they share one that stays loaded. */
+    /** Encoders by full hash. Models have no close method, so they share one that stays loaded. */
     private static final Map<String, OnnxEncoder> LOADED = new ConcurrentHashMap<>();
 
-    static EncoderFolder read(Path path, Optional<String> preferred) throws IOException {
-        if (!Files.isDirectory(path)) {
-            throw Failures.incomplete(path, Files.exists(path) ? "not a folder" : "no such folder");
+    /** Reads a folder for a new model. */
+    static EncoderFolder read(Path path) throws IOException {
+        String graph = selectGraph(path, Optional.empty());
+        return read(path, graph, EncoderSettings.read(path));
+    }
+
+    /** Reads a folder in the way that gives a model's hash. If no way does, the result has another hash. */
+    static EncoderFolder readStored(Path path, String storedGraph, String storedHash) throws IOException {
+        String graph = selectGraph(path, Optional.of(storedGraph));
+        EncoderFolder current;
+        try {
+            current = read(path, graph, EncoderSettings.read(path));
+        } catch (EncoderException refusal) {
+            return readLegacy(path, graph, storedHash).orElseThrow(() -> refusal);
         }
-        Path tokenizer = path.resolve(EncoderSettings.TOKENIZER);
-        if (!Files.isRegularFile(tokenizer)) {
-            throw Failures.incomplete(path, "no " + EncoderSettings.TOKENIZER);
-        }
-        List<String> files = files(path);
-        String graph = selectGraph(path, files, preferred);
-        List<Path> hashed = new ArrayList<>(List.of(tokenizer));
-        // A large model has its weights in further files, such as model.onnx_data.
-        files.stream()
-                .filter(name -> name.matches(Pattern.quote(graph) + "([._]data(_\\d+)?)?"))
-                .map(path::resolve)
-                .forEach(hashed::add);
-        for (Path file : hashed) {
+        return current.hash.equals(storedHash)
+                ? current
+                : readLegacy(path, graph, storedHash).orElse(current);
+    }
+
+    private static EncoderFolder read(Path path, String graph, EncoderSettings settings) throws IOException {
+        requireContent(path.resolve(graph));
+        List<Path> weights = WeightFiles.of(path.resolve(graph));
+        for (Path file : weights) {
             requireContent(file);
         }
-        EncoderSettings settings = EncoderSettings.read(path);
-        return new EncoderFolder(path, graph, sha256(hashed, settings), settings);
+        String hash = sha256(path, graph, weights, settings);
+        return new EncoderFolder(path, graph, weights, hash, hash, settings);
+    }
+
+    /** Reads a folder as release 0.9.0 did, if that gives a model's hash. It hashed the files that are named after the graph. */
+    private static Optional<EncoderFolder> readLegacy(Path path, String graph, String storedHash) throws IOException {
+        EncoderFolder folder = read(path, graph, EncoderSettings.readLegacy(path));
+        List<Path> named = files(path).stream()
+                .filter(name -> name.matches(Pattern.quote(graph) + "[._]data(_\\d+)?"))
+                .map(path::resolve)
+                .toList();
+        String hash = named.equals(folder.weights) ? folder.hash : sha256(path, graph, named, folder.settings);
+        return hash.equals(storedHash)
+                ? Optional.of(new EncoderFolder(path, graph, folder.weights, hash, folder.fullHash, folder.settings))
+                : Optional.empty();
     }
 
     @Override
-    public String pooling() {
-        return settings.pooling().toString();
+    public String prefix(@Nullable String given) {
+        String prefix = given == null ? defaultPrompt() : given;
+        if (!prefix.isEmpty() && !settings.poolsPrompt()) {
+            throw new EncoderException(
+                    path + " is not supported with the prefix '" + prefix + "': its pooling leaves out the prompt",
+                    "use no prefix, with --encoder-prefix '', or another encoder");
+        }
+        return prefix;
+    }
+
+    private String defaultPrompt() {
+        Path file = path.resolve(EncoderSettings.ENCODER_CONFIG);
+        JsonNode config;
+        try {
+            config = JsonFiles.json(file);
+        } catch (IOException e) {
+            throw Failures.unreadable(path, e);
+        }
+        String name = config.path("default_prompt_name").asText("");
+        JsonNode prompt = config.path("prompts").path(name);
+        // sentence-transformers always has these two prompts, which are empty by default.
+        if (prompt.isMissingNode() && !List.of("", "query", "document").contains(name)) {
+            throw new EncoderException(
+                    file + " lacks its default prompt '" + name + "'", "give the prompt with --encoder-prefix");
+        }
+        return prompt.asText("");
     }
 
     @Override
@@ -70,13 +124,11 @@ record EncoderFolder(Path path, String graph, String hash, EncoderSettings setti
     @Override
     public EncoderRuntime.Encoder load() {
         try {
-            return LOADED.computeIfAbsent(
-                    hash,
-                    key -> new OnnxEncoder(path.resolve(graph), path.resolve(EncoderSettings.TOKENIZER), settings));
+            return LOADED.computeIfAbsent(fullHash, key -> new OnnxEncoder(this));
         } catch (LinkageError | UncheckedIOException e) {
             throw new EncoderException(
                     "cannot load the encoder's native libraries: " + Objects.requireNonNullElse(e.getCause(), e),
-                    "they require Linux with glibc, macOS on ARM or Windows on x86-64, and a temporary folder that is writable and allows execution; name another with the JVM option -Djava.io.tmpdir=DIR",
+                    "they require Linux with glibc 2.34 or newer, macOS 14 or newer on ARM, or Windows on x86-64 with a current Visual C++ runtime, also in the JDK's folder bin; and a temporary folder that is writable and allows execution; name another with the JVM option -Djava.io.tmpdir=DIR",
                     e);
         }
     }
@@ -95,9 +147,18 @@ record EncoderFolder(Path path, String graph, String hash, EncoderSettings setti
         return names;
     }
 
-    private static String selectGraph(Path path, List<String> files, Optional<String> preferred) {
+    /** Checks that the folder has a tokenizer, and returns the name of its graph. */
+    private static String selectGraph(Path path, Optional<String> preferred) throws IOException {
+        if (!Files.isDirectory(path)) {
+            throw Failures.incomplete(path, Files.exists(path) ? "not a folder" : "no such folder");
+        }
+        Path tokenizer = path.resolve(EncoderSettings.TOKENIZER);
+        if (!Files.isRegularFile(tokenizer)) {
+            throw Failures.incomplete(path, "no " + EncoderSettings.TOKENIZER);
+        }
+        requireContent(tokenizer);
         List<String> graphs =
-                files.stream().filter(name -> name.endsWith(".onnx")).toList();
+                files(path).stream().filter(name -> name.endsWith(".onnx")).toList();
         if (graphs.isEmpty()) {
             throw Failures.incomplete(path, "no ONNX file");
         }
@@ -120,7 +181,10 @@ record EncoderFolder(Path path, String graph, String hash, EncoderSettings setti
         }
     }
 
-    private static String sha256(List<Path> files, EncoderSettings settings) throws IOException {
+    private static String sha256(Path path, String graph, List<Path> weights, EncoderSettings settings)
+            throws IOException {
+        List<Path> files = new ArrayList<>(List.of(path.resolve(EncoderSettings.TOKENIZER), path.resolve(graph)));
+        files.addAll(weights);
         MessageDigest digest;
         try {
             digest = MessageDigest.getInstance("SHA-256");

@@ -29,6 +29,10 @@ final class Failures {
                 "use another sentence encoder, such as Xenova/all-MiniLM-L6-v2");
     }
 
+    static EncoderException unreadable(Path folder, Exception cause) {
+        return new EncoderException(folder + " cannot be read: " + cause, "check its permissions", cause);
+    }
+
     private static String firstLine(String text) {
         return text.lines().findFirst().orElse("");
     }

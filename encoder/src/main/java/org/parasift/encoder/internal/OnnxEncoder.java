@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.parasift.features.VectorTable;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.EncoderRuntime;
@@ -43,20 +44,16 @@ final class OnnxEncoder implements EncoderRuntime.Encoder {
     private final Map<String, NodeInfo> inputs;
     private final String output;
 
-    OnnxEncoder(Path file, Path tokenizerFile, EncoderSettings settings) {
+    OnnxEncoder(EncoderFolder folder) {
         NativeLibraries.load();
-        this.file = file;
-        this.settings = settings;
-        tokenizer = new NativeTokenizer(tokenizerFile, settings.maxTokens());
+        file = folder.path().resolve(folder.graph());
+        settings = folder.settings();
+        tokenizer = new NativeTokenizer(folder.path().resolve(EncoderSettings.TOKENIZER), settings.maxTokens());
         environment = OrtEnvironment.getEnvironment();
         try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
-
             options.setIntraOpNumThreads(1);
             options.setSessionLogLevel(OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL); // errors are also thrown
-            // The runtime cannot open a path with an emoji or another supplementary character.
-            session = file.toString().codePoints().allMatch(Character::isBmpCodePoint)
-                    ? environment.createSession(file.toString(), options)
-                    : environment.createSession(Files.readAllBytes(file), options);
+            session = open(environment, file, !folder.weights().isEmpty(), options);
             try {
                 inputs = session.getInputInfo();
                 output = selectOutput(session, file, settings);
@@ -67,6 +64,39 @@ final class OnnxEncoder implements EncoderRuntime.Encoder {
         } catch (OrtException | IOException e) {
             throw Failures.damaged(file, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Opens a graph. The runtime cannot open a path with an emoji or another supplementary character. */
+    private static OrtSession open(
+            OrtEnvironment environment, Path file, boolean hasWeightFiles, OrtSession.SessionOptions options)
+            throws OrtException, IOException {
+        if (isBmp(file)) {
+            return environment.createSession(file.toString(), options);
+        }
+        if (!hasWeightFiles) {
+            return environment.createSession(Files.readAllBytes(file), options);
+        }
+        // The runtime must find the weights next to the graph, so their folder gets a second name.
+        String problem = file + " cannot be opened, because its path has an emoji or a similar character";
+        Path temporary = Files.createTempDirectory("parasift-encoder");
+        Path link = temporary.resolve("folder");
+        try {
+            Path alias = link.resolve(file.getFileName());
+            if (!isBmp(alias)) {
+                throw new EncoderException(problem, "rename the file to model.onnx");
+            }
+            Files.createSymbolicLink(link, file.toAbsolutePath().getParent());
+            return environment.createSession(alias.toString(), options);
+        } catch (IOException | UnsupportedOperationException e) {
+            throw new EncoderException(problem, "rename the folder", e);
+        } finally {
+            Files.deleteIfExists(link);
+            Files.delete(temporary);
+        }
+    }
+
+    private static boolean isBmp(Path path) {
+        return path.toString().codePoints().allMatch(Character::isBmpCodePoint);
     }
 
     /** Checks that the graph is that of a sentence encoder, and returns the name of its vectors. */
@@ -92,13 +122,31 @@ final class OnnxEncoder implements EncoderRuntime.Encoder {
     public EncoderRuntime.Encoding encode(String text) {
         NativeTokenizer.Tokens tokens =
                 tokenizer.tokenize((settings.lowerCase() ? text.toLowerCase(Locale.ROOT) : text).strip());
+        return new EncoderRuntime.Encoding(run(tokens, this::pool), tokens.isTruncated());
+    }
+
+    @Override
+    public String pooling() {
+        // A graph need not declare the shape of its output, so it is tried.
+        boolean poolsItself = run(tokenizer.tokenize("two words"), tensor -> {
+            long[] shape = tensor.getInfo().getShape();
+            return shape.length > 1 && shape[shape.length - 2] == 1;
+        });
+        return poolsItself ? "pooled by the graph" : settings.pooling() + " pooling";
+    }
+
+    /** Runs the graph, and reads its output before that is released. */
+    private <T> T run(NativeTokenizer.Tokens tokens, Function<OnnxTensor, T> reader) {
         Map<String, OnnxTensor> tensors = new HashMap<>();
         try {
             for (NodeInfo input : inputs.values()) {
                 tensors.put(input.getName(), tensor(input, tokens));
             }
             try (OrtSession.Result result = session.run(tensors, Set.of(output))) {
-                return new EncoderRuntime.Encoding(pool(result), tokens.isTruncated());
+                if (!(result.get(0) instanceof OnnxTensor tensor)) {
+                    throw Failures.unsupported(file, "its output " + output + " is not a tensor");
+                }
+                return reader.apply(tensor);
             }
         } catch (OrtException e) {
             throw Failures.unsupported(
@@ -123,10 +171,7 @@ final class OnnxEncoder implements EncoderRuntime.Encoder {
     }
 
     /** Pools the vectors of the tokens. An output that is already pooled counts as one token. */
-    private float[] pool(OrtSession.Result result) {
-        if (!(result.get(0) instanceof OnnxTensor tensor)) {
-            throw Failures.unsupported(file, "its output " + output + " is not a tensor");
-        }
+    private float[] pool(OnnxTensor tensor) {
         long[] shape = tensor.getInfo().getShape();
         FloatBuffer values = tensor.getFloatBuffer();
         if (values == null
@@ -139,7 +184,7 @@ final class OnnxEncoder implements EncoderRuntime.Encoder {
                     "its output is " + tensor.getInfo() + ", not vectors of up to " + VectorTable.MAX_DIMENSIONS
                             + " floats");
         }
-        float[] vector = settings.pooling().apply(values, (int) shape[shape.length - 1]);
+        float[] vector = settings.pooling().apply(values, (int) shape[shape.length - 1], settings.maxDimensions());
         for (float value : vector) {
             if (!Float.isFinite(value)) {
                 throw Failures.damaged(file, "a vector has the value " + value, null);

@@ -3,18 +3,25 @@ package org.parasift.encoder.internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Optional;
-import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.EncoderRuntime;
 
 /** Provides the encoders of Hugging Face folders. It contacts no host, and loads native code only from its own jars. */
 public final class OnnxEncoders implements EncoderRuntime {
     @Override
-    public Folder read(Path folder, Optional<String> preferred) {
+    public Folder read(Path folder) {
         try {
-            return EncoderFolder.read(folder, preferred);
+            return EncoderFolder.read(folder);
         } catch (IOException | UncheckedIOException e) {
-            throw new EncoderException(folder + " cannot be read: " + e, "check its permissions", e);
+            throw Failures.unreadable(folder, e);
+        }
+    }
+
+    @Override
+    public Folder readStored(Path folder, String graph, String hash) {
+        try {
+            return EncoderFolder.readStored(folder, graph, hash);
+        } catch (IOException | UncheckedIOException e) {
+            throw Failures.unreadable(folder, e);
         }
     }
 }

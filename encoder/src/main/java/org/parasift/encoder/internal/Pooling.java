@@ -23,24 +23,25 @@ enum Pooling {
                 .findFirst();
     }
 
-    /** Pools consecutive vectors into one of length 1. */
-    float[] apply(FloatBuffer vectors, int dimensions) {
+    /** Pools consecutive vectors into one of length 1, which has only the first {@code maxDimensions} values. */
+    float[] apply(FloatBuffer vectors, int dimensions, int maxDimensions) {
         int tokens = vectors.remaining() / dimensions;
         float[] row = new float[dimensions];
-        double[] pooled = new double[dimensions];
+        double[] pooled = new double[Math.min(dimensions, maxDimensions)];
         for (int token = 0; token < tokens; token++) {
             vectors.get(row);
             double weight = weight(token, tokens);
-            for (int d = 0; d < dimensions; d++) {
+            for (int d = 0; d < pooled.length; d++) {
                 pooled[d] = this == MAX && token > 0 ? Math.max(pooled[d], row[d]) : pooled[d] + weight * row[d];
             }
         }
         double length =
                 Math.sqrt(Arrays.stream(pooled).map(value -> value * value).sum());
-        for (int d = 0; d < dimensions; d++) {
-            row[d] = length == 0 ? 0 : (float) (pooled[d] / length);
+        float[] unit = new float[pooled.length];
+        for (int d = 0; d < pooled.length; d++) {
+            unit[d] = length == 0 ? 0 : (float) (pooled[d] / length);
         }
-        return row;
+        return unit;
     }
 
     private int weight(int token, int tokens) {

@@ -2,6 +2,8 @@ package org.parasift.encoder.internal;
 
 import ai.onnx.proto.OnnxMl;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,6 +62,49 @@ final class TinyEncoder {
         Files.writeString(
                 folder.resolve("tokenizer.json"), TOKENIZER.replace("VOCABULARY", String.join(", ", entries)));
         return folder;
+    }
+
+    /** Moves the weights of an encoder to a file of this name, next to its graph. */
+    static void moveWeights(Path folder, String name) throws IOException {
+        Path file = folder.resolve("onnx/model.onnx");
+        OnnxMl.ModelProto.Builder model = OnnxMl.ModelProto.parseFrom(Files.readAllBytes(file)).toBuilder();
+        OnnxMl.TensorProto.Builder table = model.getGraphBuilder().getInitializerBuilder(0);
+        ByteBuffer weights =
+                ByteBuffer.allocate(Float.BYTES * table.getFloatDataCount()).order(ByteOrder.LITTLE_ENDIAN);
+        table.getFloatDataList().forEach(weights::putFloat);
+        table.clearFloatData().mergeFrom(external(name));
+        Files.write(file.resolveSibling(name), weights.array());
+        Files.write(file, model.build().toByteArray());
+    }
+
+    /** Returns a tensor whose values are in a file. */
+    static OnnxMl.TensorProto external(String name) {
+        OnnxMl.TensorProto.Builder tensor =
+                OnnxMl.TensorProto.newBuilder().setDataLocation(OnnxMl.TensorProto.DataLocation.EXTERNAL);
+        tensor.addExternalDataBuilder().setKey("location").setValue(name);
+        tensor.addExternalDataBuilder().setKey("offset").setValue("0");
+        return tensor.build();
+    }
+
+    /** Adds the output {@code sentence_embedding} to an encoder, which is the maximum of its tokens' vectors. */
+    static void addPooling(Path folder) throws IOException {
+        Path file = folder.resolve("onnx/model.onnx");
+        OnnxMl.ModelProto.Builder model = OnnxMl.ModelProto.parseFrom(Files.readAllBytes(file)).toBuilder();
+        OnnxMl.NodeProto.Builder node = model.getGraphBuilder()
+                .addOutput(tensor("sentence_embedding", OnnxMl.TensorProto.DataType.FLOAT_VALUE))
+                .addNodeBuilder()
+                .setOpType("ReduceMax")
+                .addInput("last_hidden_state")
+                .addOutput("sentence_embedding");
+        node.addAttributeBuilder()
+                .setName("axes")
+                .setType(OnnxMl.AttributeProto.AttributeType.INTS)
+                .addInts(1);
+        node.addAttributeBuilder()
+                .setName("keepdims")
+                .setType(OnnxMl.AttributeProto.AttributeType.INT)
+                .setI(0);
+        Files.write(file, model.build().toByteArray());
     }
 
     private static OnnxMl.ValueInfoProto tensor(String name, int type) {

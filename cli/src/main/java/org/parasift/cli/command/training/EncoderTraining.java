@@ -50,9 +50,10 @@ final class EncoderTraining {
         if (encoder == null) {
             return "";
         }
+        String used = encoder.reference().prefix();
         return "encoder   " + encoder.reference().name() + " ("
                 + encoder.reference().graph() + "): " + encoder.dimensions() + " dimensions, "
-                + encoder.folder().pooling() + " pooling\n"
+                + encoder.pooling() + (used.isEmpty() ? "" : ", prefix '" + used.replace("\n", "\\n") + "'") + "\n"
                 + "          " + EncoderMessages.truncation(encoder) + "\n"
                 + (saved.encoder().isPresent()
                         ? "          The model needs this encoder; if you move the model, put the folder next to it.\n"

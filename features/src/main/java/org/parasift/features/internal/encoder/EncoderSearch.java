@@ -4,7 +4,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +69,7 @@ final class EncoderSearch {
         List<EncoderException> failures = new ArrayList<>();
         for (Path folder : folders) {
             try {
-                EncoderRuntime.Folder found = runtime.read(folder, Optional.of(encoder.graph()));
+                EncoderRuntime.Folder found = runtime.readStored(folder, encoder.graph(), encoder.hash());
                 if (found.hash().equals(encoder.hash())) {
                     return found;
                 }

@@ -47,14 +47,20 @@ public final class SentenceEncoder {
         this.reference = reference;
     }
 
-    /** Opens an encoder for a new model. Call {@link #fit} next. */
-    public static SentenceEncoder forTraining(Path path, String prefix) {
-        EncoderRuntime.Folder folder = EncoderModule.runtime().read(path, Optional.empty());
+    /**
+     * Opens an encoder for a new model. Call {@link #fit} next.
+     *
+     * @param prefix is put before every text; null selects the folder's default prompt, if it has one
+     */
+    @SuppressWarnings("exports") // the annotation is needed only at compile time
+    public static SentenceEncoder forTraining(Path path, @Nullable String prefix) {
+        EncoderRuntime.Folder folder = EncoderModule.runtime().read(path);
+        String prompt = folder.prefix(prefix);
         Opened opened = new Opened(folder, folder.load());
         float[] probe = opened.encoder().encode(PROBE).vector();
         String location = EncoderSearch.storedPath(path);
         SentenceEncoder encoder = new SentenceEncoder(
-                new EncoderReference(location, folder.graph(), folder.hash(), prefix, probe, new float[probe.length]));
+                new EncoderReference(location, folder.graph(), folder.hash(), prompt, probe, new float[probe.length]));
         encoder.opened = opened;
         return encoder;
     }
@@ -89,6 +95,11 @@ public final class SentenceEncoder {
     /** Returns the folder that the encoder is read from. */
     public EncoderRuntime.Folder folder() {
         return opened().folder();
+    }
+
+    /** Describes how the vectors of a text's tokens become one, as in {@code mean pooling}. */
+    public String pooling() {
+        return opened().encoder().pooling();
     }
 
     /** Encodes the training texts, and centres all vectors on them. */
