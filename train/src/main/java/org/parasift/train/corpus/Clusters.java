@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.text.Article;
 
@@ -47,6 +49,25 @@ public final class Clusters {
      * of the articles. {@code plain} means that they are standalone texts.
      */
     public static int[] of(List<Article> articles, boolean plain) {
+        return of(articles, plain, Set.of());
+    }
+
+    /**
+     * Returns the clusters for folds and sampling units. Short replies such as "Thank you." count like boilerplate here, because
+     * unrelated transcripts share many. The training of the built-in model depends on the clusters of {@link #of}.
+     */
+    static int[] discountingReplies(List<Article> articles, boolean plain) {
+        if (plain) {
+            return of(articles, true);
+        }
+        Set<Long> replies = articles.parallelStream()
+                .flatMapToLong(Shingles::ofReplies)
+                .mapToObj(shingle -> shingle & ~ARTICLE_MASK)
+                .collect(Collectors.toSet());
+        return of(articles, false, replies);
+    }
+
+    private static int[] of(List<Article> articles, boolean plain, Set<Long> replies) {
         Clusters clusters = new Clusters(articles.size());
         List<Integer> byText = IntStream.range(0, articles.size())
                 .boxed()
@@ -78,7 +99,7 @@ public final class Clusters {
             }
         }
         Arrays.parallelSort(entries, 0, size);
-        shared(entries, size).forEach((pair, count) -> {
+        shared(entries, size, replies).forEach((pair, count) -> {
             int a = (int) (pair >>> 32);
             int b = pair.intValue();
             int enough = plain ? (Math.min(shingles[a], shingles[b]) + 1) / 2 : SHARED;
@@ -110,7 +131,7 @@ public final class Clusters {
     }
 
     /** Counts shared shingles for all pairs with a rare shingle, and for neighbours among the articles with a common one. */
-    private static Map<Long, Shared> shared(long[] entries, int size) {
+    private static Map<Long, Shared> shared(long[] entries, int size, Set<Long> replies) {
         Map<Long, Shared> shared = new HashMap<>();
         int end;
         for (int start = 0; start < size; start = end) {
@@ -119,13 +140,14 @@ public final class Clusters {
                 end++;
             }
             boolean common = end - start > COMMON;
+            boolean rare = !common && end - start > 1 && !replies.contains(entries[start] & ~ARTICLE_MASK);
             for (int i = start; i < end; i++) {
                 int last = common ? Math.min(end, i + 1 + NEXT) : end;
                 for (int j = i + 1; j < last; j++) {
                     long pair = (entries[i] & ARTICLE_MASK) << 32 | (entries[j] & ARTICLE_MASK);
                     Shared count = shared.computeIfAbsent(pair, first -> new Shared());
-                    count.rare += common ? 0 : 1;
-                    count.common += common ? 1 : 0;
+                    count.rare += rare ? 1 : 0;
+                    count.common += rare ? 0 : 1;
                 }
             }
         }

@@ -1,6 +1,8 @@
 package org.parasift.train.corpus;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.parasift.text.Article;
 import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
@@ -14,6 +16,7 @@ final class Shingles {
     /** The words per shingle. Unrelated texts rarely share eight consecutive words. */
     static final int WORDS = 8;
 
+    private static final String ENDS = ".?!)]。？！";
     private static final long FACTOR = 0x9E3779B97F4A7C15L;
 
     /** Reused, because for short texts allocation takes longer than filling it. */
@@ -52,6 +55,29 @@ final class Shingles {
             }
         }
         return Arrays.copyOf(found, size);
+    }
+
+    /**
+     * Returns the shingles of the short lines of a dialogue, such as "Thank you." or "(APPLAUSE)". Unlike menu items, they end
+     * like a sentence or with a bracket, unless most lines begin in lower case, as in an unedited transcript.
+     */
+    static LongStream ofReplies(Article article) {
+        List<String> lines = article.paragraphs().stream().map(article::text).toList();
+        long inLowerCase = lines.stream()
+                .filter(line -> !line.isEmpty() && Character.isLowerCase(line.codePointAt(0)))
+                .count();
+        boolean isUnedited = 2 * inLowerCase > lines.size();
+        TokenizedArticle tokenized = ROOM.get();
+        tokenized.fill(article, Tokenizer.standard());
+        LongStream.Builder replies = LongStream.builder();
+        for (int p = 0; p < lines.size(); p++) {
+            String line = lines.get(p);
+            int words = tokenized.end(p) - tokenized.first(p);
+            if (words > 0 && words < WORDS && (isUnedited || ENDS.indexOf(line.charAt(line.length() - 1)) >= 0)) {
+                replies.add(hash(tokenized.tokens(), tokenized.first(p), words));
+            }
+        }
+        return replies.build();
     }
 
     private static long hash(Tokens tokens, int first, int words) {

@@ -42,7 +42,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
 
     /** Splits by near-duplicate cluster into up to ten folds of similar size. */
     public static Split byArticle(Corpus corpus, long seed) {
-        return grouped("article", corpus, Clusters.of(corpus.articles(), false), seed);
+        return grouped("article", corpus, Clusters.discountingReplies(corpus.articles(), false), seed);
     }
 
     /**
@@ -63,7 +63,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         List<Article> stories = corpus.articles().stream()
                 .map(article -> story(article, articles))
                 .toList();
-        return Clusters.of(stories, false);
+        return Clusters.discountingReplies(stories, false);
     }
 
     /** Removes the lines that appear in {@value #RECURS} or more articles, unless less than half of the article would remain. */
@@ -84,7 +84,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
      * and an article without a site counts as its own site.
      */
     public static Split bySite(Corpus corpus, long seed) {
-        return grouped("site", corpus, sites(corpus, Clusters.of(corpus.articles(), false)), seed);
+        return grouped("site", corpus, sites(corpus, Clusters.discountingReplies(corpus.articles(), false)), seed);
     }
 
     /** Returns the first article of each article's site. Sites that share a cluster are merged. */
@@ -114,7 +114,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
 
     /** Returns the clusters of articles that share text, in corpus order. */
     public static List<List<Article>> nearDuplicates(Corpus corpus) {
-        int[] cluster = Clusters.of(corpus.articles(), corpus.plain());
+        int[] cluster = Clusters.discountingReplies(corpus.articles(), corpus.plain());
         TreeMap<Integer, List<Article>> members = new TreeMap<>();
         for (int a = 0; a < cluster.length; a++) {
             members.computeIfAbsent(cluster[a], first -> new ArrayList<>())

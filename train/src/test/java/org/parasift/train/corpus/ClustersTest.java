@@ -15,6 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.text.Article;
 
 class ClustersTest {
@@ -68,6 +70,21 @@ class ClustersTest {
         assertThat(Clusters.of(texts, true)).containsOnly(0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'Thank you, %s.', 1", "Is that so %s?, 1", "(APPLAUSE %s), 1", "uh-huh %s, 1", "More from %s, 0"})
+    void sharedRepliesJoinNothingButASharedMenuDoes(String line, int secondCluster) {
+        List<Article> articles = List.of(dialogue(1, line, 30), dialogue(2, line, 30));
+        assertThat(Clusters.discountingReplies(articles, false)).containsExactly(0, secondCluster);
+        assertThat(Clusters.of(articles, false)).containsOnly(0);
+    }
+
+    @Test
+    void copiesThatConsistOfRepliesAreOneCluster() {
+        Article dialogue = dialogue(1, "Thank you, %s.", 0);
+        assertThat(Clusters.discountingReplies(List.of(dialogue, without(dialogue, 3)), false))
+                .containsOnly(0);
+    }
+
     @Test
     void theOrderOfTheArticlesDoesNotMatter() {
         List<Article> articles = new ArrayList<>(copies(30, 1));
@@ -104,6 +121,17 @@ class ClustersTest {
         lines.add(last);
         lines.removeIf(String::isEmpty);
         return Article.of(id, lines);
+    }
+
+    /** Twenty short lines that depend only on their pattern, each after so many words of the article's own. */
+    private static Article dialogue(int number, String pattern, int words) {
+        List<String> lines = new ArrayList<>();
+        for (int turn = 0; turn < 20; turn++) {
+            lines.add(prose(100 * number + turn, words));
+            lines.add(pattern.replace("%s", prose(turn, 1)));
+        }
+        lines.removeIf(String::isEmpty);
+        return Article.of("dialogue" + number, lines);
     }
 
     private static Article without(Article article, int paragraph) {
