@@ -56,6 +56,9 @@ final class RowSplitter {
     private boolean doubled;
     private String wrong = "";
 
+    /** The opening quote of the value that is {@link #wrong}. */
+    private int wrongQuote;
+
     private final @Nullable StrictCsv csv;
 
     /** The current row, if Commons CSV parsed it. */
@@ -227,6 +230,7 @@ final class RowSplitter {
                 return false;
             }
             if (!wrong.isEmpty()) {
+                wrongQuote = open;
                 end = limit;
                 next = limit;
                 return true;
@@ -246,6 +250,15 @@ final class RowSplitter {
             }
             at++;
         }
+    }
+
+    /** Ends a {@link #wrong} row with the line on which its broken value begins. Returns false if more input is needed. */
+    boolean endAtBrokenLine(byte[] bytes, int limit, boolean ended) {
+        int at = wrongQuote;
+        while (at < limit && bytes[at] != '\n' && bytes[at] != '\r') {
+            at++;
+        }
+        return endRow(bytes, at, limit, ended);
     }
 
     private void clear() {

@@ -16,7 +16,8 @@ import org.parasift.train.io.RowSplitter.Quotes;
 
 /**
  * Reads the rows of a delimited table. A row that is too large, has the wrong number of values or is not
- * text becomes a failed record. Only quotes that cannot be interpreted end the file.
+ * text becomes a failed record. Only quotes that cannot be interpreted end the file. In a labelled table that is read
+ * leniently, they fail only their row, and the next line begins a new one.
  */
 public final class TableReader extends DataReader {
     /** A row is compared with the header only if it has at most this many bytes per column and per char of the names. */
@@ -137,6 +138,9 @@ public final class TableReader extends DataReader {
                 int whole = row.countUpTo(window.start() + options.largest());
                 return oversized(begin, whole);
             }
+            if (!row.wrong().isEmpty()) {
+                return record(begin, row.wrong() + "; the next line is read as a new row", row.count());
+            }
             if (isHeader()) {
                 notices.add(TableColumns.REPEATED_HEADER, place(begin));
             } else if (blankRows && width == 1 && isEmpty()) {
@@ -154,13 +158,21 @@ public final class TableReader extends DataReader {
 
     /** Splits the next row. Returns false at the end or if the row is too large. */
     private boolean split() throws IOException {
-        while (window.size() == 0 || !cut(Quotes.STRICT)) {
+        while (window.size() == 0 || !cutRow()) {
             if (window.size() > options.largest() || (!window.fill() && window.size() == 0)) {
                 return false;
             }
         }
+        return true;
+    }
+
+    /** Splits the row at the start of the window. Returns false if it continues past the window. */
+    private boolean cutRow() {
+        if (!cut(Quotes.STRICT)) {
+            return false;
+        }
         if (!row.wrong().isEmpty() || (row.count() != width && hasBackslash())) {
-            reinterpret();
+            return reinterpret();
         }
         return true;
     }
@@ -169,28 +181,38 @@ public final class TableReader extends DataReader {
         return row.split(window.bytes(), window.start(), window.end(), window.ended(), quotes);
     }
 
-    /** Splits a row whose quoting violates RFC 4180, in the way that yields all columns. */
-    private void reinterpret() {
+    /** Splits a row whose quoting violates RFC 4180, in the way that yields all columns. Returns false if it is cut off. */
+    private boolean reinterpret() {
         String wrong = row.wrong();
         if (wrong.equals(RowSplitter.NEVER_ENDS)) {
-            throw new MalformedDataException(line, wrong, "a closing quote before the end of the file");
+            return cutBroken(wrong, "a closing quote before the end of the file");
         }
         boolean escapes = row.backslash();
         row.backslash(true);
         if (hasBackslash() && cut(Quotes.STRICT) && row.wrong().isEmpty() && row.count() == width) {
-            return;
+            return true;
         }
         row.backslash(escapes);
         for (Quotes quotes : new Quotes[] {Quotes.STRAY, Quotes.LITERAL}) {
             if (cut(quotes) && row.wrong().isEmpty() && row.count() == width) {
                 notices.add("unescaped quotation marks were kept as text", place(line));
-                return;
+                return true;
             }
         }
         if (!wrong.isEmpty()) {
-            throw new MalformedDataException(line, wrong, "a separator or the end of the line");
+            return cutBroken(wrong, "a separator or the end of the line");
         }
         cut(Quotes.STRICT);
+        return true;
+    }
+
+    /** Ends a row with a broken quote at the end of that line, if the row may be skipped. */
+    private boolean cutBroken(String wrong, String expected) {
+        if (!options.lenient() || !options.fields().isWanted(Field.LABEL)) {
+            throw new MalformedDataException(line, wrong, expected);
+        }
+        return cut(Quotes.STRICT)
+                && (row.wrong().isEmpty() || row.endAtBrokenLine(window.bytes(), window.end(), window.ended()));
     }
 
     private boolean hasBackslash() {
@@ -372,7 +394,8 @@ public final class TableReader extends DataReader {
             line += TextDecoder.lines(window.bytes(), window.start(), to);
             window.pass(to);
         }
-        String wrong = cut.wrong() + (rest.isOpen() ? "; a quoted value is never closed" : "");
+        String wrong = cut.wrong()
+                + (rest.isOpen() ? "; a quoted value is never closed, so it takes the rest of the file" : "");
         return new Entry(new DataRecord(begin, number, cut.values(), wrong, cut.json(), ""), entry.row());
     }
 }
