@@ -47,6 +47,7 @@ public final class ReadOptions implements Serializable {
         private boolean emptyRows;
         private boolean blankRows;
         private boolean rowsInContext;
+        private boolean interactive;
         private boolean markdown;
         private long firstLine = 1;
 
@@ -321,6 +322,24 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.rowsInContext = rowsInContext);
     }
 
+    /**
+     * {@return whether the writer of a pipe may wait for the answer to each row} {@link #rowsInContext()} then does not
+     * apply to an uncompressed table or JSON from a pipe that is read with an idle action.
+     */
+    public boolean interactive() {
+        return values.interactive;
+    }
+
+    /**
+     * Returns a copy with the given {@link #interactive()}.
+     *
+     * @param interactive true to enable it
+     * @return the new options
+     */
+    public ReadOptions withInteractive(boolean interactive) {
+        return with(copy -> copy.interactive = interactive);
+    }
+
     /** {@return whether HTML keeps its structure, so that its cleaned text is written as Markdown} */
     public boolean markdown() {
         return values.markdown;
@@ -386,6 +405,7 @@ public final class ReadOptions implements Serializable {
                 + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
                 + (blankRows() ? ", blankRows" : "")
                 + (rowsInContext() ? ", rowsInContext" : "")
+                + (interactive() ? ", interactive" : "")
                 + (markdown() ? ", markdown" : "")
                 + (emptyRows() ? ", emptyRows]" : "]");
     }

@@ -26,6 +26,7 @@ import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Option;
         description =
                 "Classifies each text as a whole, and writes one row per input row, in the same order. Use it with a"
                         + " model that 'train' made from your own labels. Rows that are paragraphs of articles are"
-                        + " classified in their context, as in 'evaluate'.",
+                        + " classified in their context, as in 'evaluate'. From a pipe, this requires -o FILE or"
+                        + " --article-column; otherwise each row is answered at once.",
         footer = """
 
                 Tables keep their columns and get parasift_label and parasift_probability. JSON keeps its fields and gets \
@@ -93,6 +95,9 @@ public final class PredictCommand extends BaseCommand {
     /** The number of texts that were classified without an article around them. */
     private long separateTexts;
 
+    /** Whether the reader has already warned that they came from a pipe. */
+    private boolean pipedRows;
+
     @Override
     protected void run() throws IOException {
         to = output.format(to, List.of(PredictedRows.Form.TSV, PredictedRows.Form.JSONL, PredictedRows.Form.JSON));
@@ -107,6 +112,10 @@ public final class PredictCommand extends BaseCommand {
         check(
                 predictor.usesContext() || !input.joined() || input.article().isEmpty(),
                 "this model treats every row as a separate text; omit --article-column and --paragraph-column");
+        // Nobody waits for a row of an output file, and whoever names the columns of articles asks for their context.
+        if (output.file().map(AtomicFile::isDevice).orElse(true) && !input.joined()) {
+            input.answerPipesAtOnce(console);
+        }
         input.selectColumns(predictor.manifest(), spec, console);
         if (predictor.usesContext()) {
             input.readContext();
@@ -155,6 +164,7 @@ public final class PredictCommand extends BaseCommand {
 
             @Override
             public void end(Documents documents) throws IOException {
+                pipedRows = RowInContext.anyPiped(documents.notices());
                 documents
                         .header()
                         .flatMap(rows::staleColumn)
@@ -175,7 +185,7 @@ public final class PredictCommand extends BaseCommand {
         String trainingRows = predictor.manifest().get("data.rows");
         boolean trainedOnTexts =
                 trainingRows != null && trainingRows.equals(predictor.manifest().get("data.articles"));
-        if (separateTexts == 0 || trainedOnTexts || !predictor.usesContext()) {
+        if (separateTexts == 0 || pipedRows || trainedOnTexts || !predictor.usesContext()) {
             return;
         }
         console.complain("the model uses the context of a paragraph, but the input lacks usable article and paragraph"

@@ -3,6 +3,8 @@ package org.parasift.cli.command.options;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,7 @@ public final class InputOptions extends ArticleOptions {
 
     private boolean onePerRecord;
     private boolean inContext;
+    private boolean interactive;
     private boolean markdown;
 
     /** Standard input, once its first line has been examined. */
@@ -96,6 +99,13 @@ public final class InputOptions extends ArticleOptions {
                                 names(), super.readOptions().withRowsInContext(true)));
     }
 
+    /** Reads the rows of a pipe without their context, so that each can be answered before the next is written. */
+    public void answerPipesAtOnce(Console console) {
+        // A shell's "< FILE" makes standard input a file. Windows has no name for it, so there it counts as a pipe.
+        boolean redirected = console.in().equals(System.in) && Files.isRegularFile(Path.of("/dev/stdin"));
+        interactive = !(redirected && names().contains(Documents.STANDARD_INPUT));
+    }
+
     /** Returns standard input from its first byte. */
     public InputStream standardInput(Console console) {
         return examined == null ? console.in() : examined;
@@ -111,7 +121,9 @@ public final class InputOptions extends ArticleOptions {
             return options;
         }
         ReadOptions rows = options.withWhole(true).withBlankRows(true);
-        return inContext ? rows.withJoined(true).withRowsInContext(true) : rows.withArticle("");
+        return inContext
+                ? rows.withJoined(true).withRowsInContext(true).withInteractive(interactive)
+                : rows.withArticle("");
     }
 
     /** Returns the number of threads, at least 1. */

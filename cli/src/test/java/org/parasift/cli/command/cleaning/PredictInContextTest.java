@@ -2,18 +2,35 @@ package org.parasift.cli.command.cleaning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.RecordOutput;
 
 /** Uses a model whose labels depend only on a row's place in its article. */
 class PredictInContextTest {
+    private static final String ROWS = "article,paragraph,text\na,0,Talks 201\na,1,Talks 202\na,2,Talks 203\n";
+    private static final String IN_CONTEXT = "lead\nrest\nrest\n";
+
     @TempDir
     static Path root;
 
@@ -48,7 +65,7 @@ class PredictInContextTest {
     }
 
     @Test
-    void jsonRecordsStayOnePerRow() {
+    void jsonRecordsStayOnePerRow() throws IOException {
         String first = "{\"id\": 7, \"doc_id\": 1, \"sent_id\": 0, \"text\": \"Talks 201\"";
         String second = "{\"id\": 8, \"doc_id\": 1, \"sent_id\": 1, \"text\": \"Talks 202\"";
         String[] lines =
@@ -59,19 +76,131 @@ class PredictInContextTest {
     }
 
     @Test
-    void anIncompleteArticleIsClassifiedRowByRowWithAWarning() {
+    void anIncompleteArticleIsClassifiedRowByRowWithAWarning() throws IOException {
         Run result = predict("doc_id,sent_id,text\na,0,Talks 201\na,2,Talks 202\n", "labels");
         assertThat(result.out()).hasLineCount(2);
         assertThat(result.err()).contains("paragraph 2 of article 'a'", "paragraph columns for 2 texts");
     }
 
     @Test
-    void aTableWithoutTheColumnsCausesAWarning() {
+    void aTableWithoutTheColumnsCausesAWarning() throws IOException {
         assertThat(predict("id,text\n1,Talks 201\n", "labels").err()).contains("context", "--article-column");
     }
 
-    private static Run predict(String input, String format) {
-        return Run.in(root, input, "predict", "-", "-m", root.resolve("own.psm"), "--to", format)
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --from jsonl --to jsonl | ''                     | {"article": "a", "paragraph": N, "text": "Talks"}
+        --to labels             | ''                     | {"doc_id": "a", "sent_id": N, "text": "Talks"}
+        --from csv --to jsonl   | article,paragraph,text | a,N,Talks
+        --to labels             | doc_id,sent_id,text    | a,N,Talks
+        """)
+    void aClientGetsEachAnswerBeforeItSendsTheNextRow(String options, String header, String row) {
+        List<String> messages = IntStream.range(0, 3)
+                .mapToObj(i -> (i > 0 || header.isEmpty() ? "" : header + "\n") + row.replace("N", "" + i) + "\n")
+                .toList();
+        Client client = new Client(messages);
+        RecordOutput out = new RecordOutput(client.answers, "standard output");
+        Console console = new Console(client, out, OutputStream.nullOutputStream(), root, Console.Terminal.NONE, false);
+        List<String> command = new ArrayList<>(List.of("predict", "-", "--model=" + root.resolve("own.psm")));
+        command.addAll(List.of(options.split(" ", -1)));
+
+        assertThat(Run.exitCode(console, command.toArray(String[]::new))).isZero();
+        assertThat(client.received).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void pipedRowsAreClassifiedAloneWithOneWarning() throws IOException {
+        Run piped = labels(pipe(ROWS), "-");
+        assertThat(piped.out())
+                .isEqualTo(labels(pipe(""), file(ROWS), "--article-column", "").out())
+                .isNotEqualTo(IN_CONTEXT);
+        assertThat(piped.err())
+                .contains("standard input:2", "without the context of their article", "--article-column")
+                .doesNotContain("lacks usable");
+    }
+
+    @Test
+    void aFileKeepsItsContextNextToAPipe() throws IOException {
+        assertThat(labels(pipe(ROWS), file(ROWS), "-").out()).startsWith(IN_CONTEXT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--article-column=article", "--paragraph-column=paragraph"})
+    void namingAColumnGivesPipedRowsTheirContext(String option) {
+        Run result = labels(pipe(ROWS), "-", option);
+        assertThat(result.out()).isEqualTo(IN_CONTEXT);
+        assertThat(result.err()).doesNotContain("context");
+    }
+
+    @Test
+    void anOutputFileGivesPipedRowsTheirContext() {
+        Path output = root.resolve("labels.txt");
+        assertThat(labels(pipe(ROWS), "-", "-o", output).err()).doesNotContain("context");
+        assertThat(output).hasContent(IN_CONTEXT);
+    }
+
+    @Test
+    void aCompressedPipeKeepsItsContext() throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(compressed)) {
+            pipe(ROWS).transferTo(out);
+        }
+        assertThat(labels(new ByteArrayInputStream(compressed.toByteArray()), "-")
+                        .out())
+                .isEqualTo(IN_CONTEXT);
+    }
+
+    private static Run predict(String input, String format) throws IOException {
+        return Run.in(root, "", "predict", file(input), "-m", root.resolve("own.psm"), "--to", format)
                 .succeeded();
+    }
+
+    private static Path file(String content) throws IOException {
+        return Files.writeString(root.resolve("rows"), content);
+    }
+
+    private static Run labels(InputStream pipe, Object... arguments) {
+        Stream<Object> command = Stream.of("predict", "-m", root.resolve("own.psm"), "--to", "labels");
+        return Run.in(root, pipe, Stream.concat(command, Stream.of(arguments)).toArray())
+                .succeeded();
+    }
+
+    private static InputStream pipe(String content) {
+        return new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** A client that sends its next message only when asked, and notes how many lines it has received by then. */
+    private static final class Client extends InputStream {
+        final ByteArrayOutputStream answers = new ByteArrayOutputStream();
+        final List<Long> received = new ArrayList<>();
+        private final Iterator<String> messages;
+        private InputStream current;
+        private boolean closed;
+
+        Client(List<String> messages) {
+            this.messages = messages.iterator();
+            this.current = pipe(this.messages.next());
+        }
+
+        @Override
+        public int read(byte[] into, int from, int length) throws IOException {
+            if (current.available() == 0 && !closed) {
+                received.add(answers.toString(StandardCharsets.UTF_8).lines().count());
+                closed = !messages.hasNext();
+                current = pipe(closed ? "" : messages.next());
+            }
+            return current.read(into, from, length);
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        }
+
+        @Override
+        public int available() throws IOException {
+            return current.available();
+        }
     }
 }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.cli.Run;
@@ -22,6 +26,8 @@ class StreamingIT {
         classify --from lines --to labels | ''      | Subscribe now     | spam
         clean --to jsonl                  | id\ttext | 1\tTalks         | "id": "1"
         clean --to jsonl                  | doc_id,position,text | a,1,Talks | "position": "1"
+        predict --to jsonl                | ''      | {"article": "a", "paragraph": 0, "text": "Talks"} | "label"
+        predict --to jsonl -o /dev/stdout | article,paragraph,text | a,0,Talks | "label"
         clean --to jsonl --lenient        | ''      | {"text": "Talks"  | broken JSON
         """)
     void everyRecordIsAnsweredBeforeTheNext(String command, String header, String record, String answer)
@@ -41,5 +47,23 @@ class StreamingIT {
             }
         }
         assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void redirectedStandardInputIsReadLikeAFile(@TempDir Path folder) throws Exception {
+        Path rows = Files.writeString(
+                folder.resolve("rows.csv"), "article,paragraph,text\na,0,Talks resumed in Geneva.\na,1,They failed.\n");
+        Path output = folder.resolve("output");
+        Process process = new ProcessBuilder(Run.PROJECT.resolve("parasift").toString(), "predict", "-")
+                .redirectInput(rows.toFile())
+                .redirectOutput(output.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(process.waitFor()).isZero();
+        assertThat(Files.readString(output))
+                .isEqualTo(Run.in(folder, "", "predict", rows).succeeded().out())
+                .isNotEqualTo(Run.in(folder, Files.readString(rows), "predict", "-")
+                        .succeeded()
+                        .out());
     }
 }

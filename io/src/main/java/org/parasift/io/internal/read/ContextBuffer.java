@@ -24,6 +24,9 @@ import org.parasift.train.io.TableRow;
 /**
  * Holds rows until their articles are complete, and returns them in file order as {@link RowInContext}. The rows of an
  * article that cannot be put together stay separate texts. Not thread-safe.
+ *
+ * <p>If the writer may wait for each answer, no row is held. Holding rows until the pipe is idle would give a slow and a
+ * fast writer different labels for the same input.
  */
 final class ContextBuffer {
     /** The estimated memory of a row besides its values, in chars. */
@@ -31,6 +34,7 @@ final class ContextBuffer {
 
     private final long capacity;
     private final boolean inOrder;
+    private final boolean writerWaits;
     private final String file;
     private final Notices notices;
     private final ArticleRows articles;
@@ -56,9 +60,10 @@ final class ContextBuffer {
     }
 
     /** Creates a buffer for {@code capacity} chars; {@code file} is for messages. */
-    ContextBuffer(long capacity, ReadOptions options, String file, Notices notices) {
+    ContextBuffer(long capacity, ReadOptions options, boolean writerWaits, String file, Notices notices) {
         this.capacity = capacity;
         this.inOrder = options.paragraph().isEmpty();
+        this.writerWaits = writerWaits;
         this.file = file;
         this.notices = notices;
         this.articles = new ArticleRows(Long.MAX_VALUE, options.largestRecord(), inOrder);
@@ -72,7 +77,10 @@ final class ContextBuffer {
         slots.add(slot);
         size += slot.size;
         boolean hasPlace = inOrder || !record.text(Field.PARAGRAPH).isBlank();
-        if (reader.inArticles() && hasPlace) {
+        boolean isParagraph = reader.inArticles() && hasPlace;
+        if (isParagraph && writerWaits) {
+            notices.add(RowInContext.PIPED, file + ":" + record.line());
+        } else if (isParagraph) {
             slot.waits = true;
             articles.add(record);
             lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);

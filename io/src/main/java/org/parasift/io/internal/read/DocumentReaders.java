@@ -59,13 +59,16 @@ public final class DocumentReaders {
 
         EncodedInput encoding = EncodedInput.open(new ByteArrayInputStream(in.head()), options.encoding());
         // Decompressors and transcoders hold input of their own, so an empty pipe proves nothing about them.
-        boolean direct = pipe && content instanceof LookAhead && !encoding.isTranscoded();
+        boolean uncompressed = content instanceof LookAhead;
+        boolean direct = pipe && uncompressed && !encoding.isTranscoded();
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
         FieldMarkup markup = new FieldMarkup(options.markdown());
         RecordOptions how = markup.configure(
                 options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined()));
-        Function<DataReader, Records> records = reader ->
-                new Records(reader.withBlankRows(options.blankRows()), markup, name, partition, format, options);
+        boolean binary = format == Format.XLSX || format == Format.PARQUET;
+        boolean writerWaits = options.interactive() && pipe && uncompressed && !binary;
+        Function<DataReader, Records> records = reader -> new Records(
+                reader.withBlankRows(options.blankRows()), markup, name, partition, format, options, writerWaits);
         return switch (format) {
             case TEXT, HTML, XML, MHTML, DOCX -> new FileArticles(in, source, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);

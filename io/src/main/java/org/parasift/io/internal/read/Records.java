@@ -63,21 +63,27 @@ final class Records extends DocumentReader {
     private long position;
     private String lastArticle = "";
 
-    /** Wraps a reader of JSON or of a table in the given format, which converts HTML with {@code markup}. */
+    /**
+     * Wraps a reader of JSON or of a table in the given format, which converts HTML with {@code markup}.
+     *
+     * @param writerWaits whether the next row may arrive only after this one has been answered
+     */
     Records(
             DataReader reader,
             FieldMarkup markup,
             String name,
             Partition partition,
             Format format,
-            ReadOptions options) {
+            ReadOptions options,
+            boolean writerWaits) {
         super(reader, name, options, reader.notices());
         this.reader = reader;
         this.markup = markup;
         this.articles = emptyArticles(options);
         this.format = format;
-        this.context =
-                options.rowsInContext() ? new ContextBuffer(HELD, options, InputFiles.shown(name), notices) : null;
+        this.context = options.rowsInContext()
+                ? new ContextBuffer(HELD, options, writerWaits, InputFiles.shown(name), notices)
+                : null;
         boolean partitioned = format == Format.PARQUET || !partition.columns().isEmpty();
         this.idPrefix = (partitioned ? partition.folders() : "") + InputFiles.id(name) + ":";
         if (partitioned && format != Format.PARQUET) {
