@@ -84,6 +84,7 @@
     <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm.args>
   </properties>
 
+  <!-- Users get a version from here only if a module declares the dependency itself. DependencyVersionsTest in dist/src/it checks this. -->
   <dependencyManagement>
     <dependencies>
       <dependency>

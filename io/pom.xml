@@ -99,6 +99,19 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The libraries above name older versions of these three, which users would get unless they are declared here. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
     <!-- CSVPrinter's class file refers to these annotations, and javac warns if they are missing. -->
     <dependency>
       <groupId>com.github.spotbugs</groupId>

@@ -56,6 +56,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Declared directly, so that users get Spark's version instead of that of the other modules. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-mllib_2.13</artifactId>

@@ -12,6 +12,7 @@
     <module>class-path</module>
     <module>examples</module>
     <module>training</module>
+    <module>versions</module>
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
