@@ -190,6 +190,9 @@ public sealed interface Document {
         public ParagraphClassifier configure(ParagraphClassifier classifier) {
             Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : templateSiteSupplier();
             ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
+            if (origin.format() == Format.LINES && isPartOfLine()) {
+                return own.forExport(article, article.paragraphs()); // the layout rules must not see the labels either
+            }
             if (origin.isExport() && origin.hasPageOf(article)) {
                 List<Paragraph> body = isFromTextExport() ? linesForModel() : article.paragraphs();
                 return own.forExportedPage(origin.page().orElseThrow(), body);
@@ -204,6 +207,12 @@ public sealed interface Document {
             return isFromTextExport()
                     ? own.forExport(article, linesForModel())
                     : origin.markup().map(own::forPage).orElse(own);
+        }
+
+        /** Returns whether the only paragraph is less than the text, as in a line with fastText's labels. */
+        private boolean isPartOfLine() {
+            return article.paragraphs().size() == 1
+                    && article.paragraphs().get(0).length() < article.text().length();
         }
 
         /** The only article of a file has no number in its id. It is cleaned like any text, so it keeps its headline. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.fasttext.FastTextLine;
 
 /** Selects the reader for a stream of records. */
 public final class DataReaders {
@@ -82,7 +83,7 @@ public final class DataReaders {
             return new TableReader(window, options, () -> false);
         }
         boolean mayBeFastText = labelled && !json.orElseGet(() -> beginsJson(text));
-        if (mayBeFastText && text.lines().limit(1).anyMatch(FastTextReader::hasLabel)) {
+        if (mayBeFastText && text.lines().limit(1).anyMatch(FastTextLine::hasLabel)) {
             return new FastTextReader(window, options, head);
         }
         if (PAGES.matcher(head).lookingAt()) {

@@ -3,39 +3,26 @@ package org.parasift.train.io;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.fasttext.FastTextLine;
 
 /**
  * Reads fastText training data: one text per line, with a {@code __label__NAME} token anywhere in it. A line with several
  * labels yields them as a JSON array.
  */
 final class FastTextReader extends DataReader {
-    private static final Pattern LABEL = Pattern.compile("(?<!\\S)__label__(\\S++)");
-
-    /** For a CSV file without a header, in which a comma follows the label. */
-    private static final Pattern LABEL_BEFORE_COMMA = Pattern.compile("(?<![^\\s,])__label__([^\\s,]++)");
-
     private static final Pattern LABEL_AND_SPACE = Pattern.compile("__label__[^\\s,;|]++ ");
 
-    private final Pattern label;
+    private final boolean commas;
     private long line;
 
     FastTextReader(ByteWindow window, RecordOptions options, String head) {
         super(window, options);
-        List<String> tokens =
-                LABEL.matcher(head).results().map(found -> found.group(1)).toList();
-        boolean commas = tokens.stream().limit(Math.max(1, tokens.size() - 1)).allMatch(token -> token.contains(","));
-        this.label = commas ? LABEL_BEFORE_COMMA : LABEL;
-    }
-
-    /** Returns whether a line has a fastText label. */
-    static boolean hasLabel(String line) {
-        return LABEL_BEFORE_COMMA.matcher(unquote(line)).find();
+        this.commas = FastTextLine.usesCommas(head);
     }
 
     /** Returns whether a line begins with a label and a space, which a table row is unlikely to do. */
@@ -90,24 +77,10 @@ final class FastTextReader extends DataReader {
         if (content.isBlank()) {
             return null;
         }
-        // Concatenated files can have a byte order mark on any line.
-        content = unquote(content.startsWith("\uFEFF") ? content.substring(1) : content);
-        Set<String> labels = new LinkedHashSet<>();
-        String text = label.matcher(content)
-                .replaceAll(found -> {
-                    labels.add(found.group(1));
-                    return "";
-                })
-                .strip();
-        if (text.startsWith(",")) {
-            text = text.substring(1).strip();
-        }
-        if (label.equals(LABEL_BEFORE_COMMA)) {
-            text = unquote(text.endsWith(",") ? text.substring(0, text.length() - 1) : text);
-        }
+        FastTextLine parsed = FastTextLine.parse(content, commas);
         Map<Field, String> values = new EnumMap<>(Field.class);
-        values.put(Field.LABEL, cell(labels));
-        values.put(Field.TEXT, texts.of(text, line));
+        values.put(Field.LABEL, cell(new LinkedHashSet<>(parsed.labels())));
+        values.put(Field.TEXT, texts.of(parsed.text(), line));
         return record(values, "");
     }
 
@@ -116,13 +89,6 @@ final class FastTextReader extends DataReader {
         return labels.size() < 2
                 ? String.join("", labels)
                 : labels.stream().map(JsonObject::quote).toList().toString();
-    }
-
-    /** Removes the quotes that a CSV writer puts around a value. */
-    private static String unquote(String value) {
-        boolean quoted = value.length() > 1 && value.startsWith("\"") && value.endsWith("\"");
-        String inner = quoted ? value.substring(1, value.length() - 1) : value;
-        return quoted && !inner.replace("\"\"", "").contains("\"") ? inner.replace("\"\"", "\"") : value;
     }
 
     private DataRecord record(Map<Field, String> values, String wrong) {

@@ -23,12 +23,14 @@ import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.read.ExportScan;
+import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.PredictionUnit;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.io.internal.write.TitledPredictions;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -157,8 +159,9 @@ public final class ClassifyCommand extends ArticleCommand {
         if (!(document instanceof Document.Text text)) {
             return PredictionRecords.ERROR + "\n";
         }
-        return text.article().paragraphs().stream()
-                .map(paragraph -> multiLabel.predict(text.article().text(paragraph)))
+        Article article = LabelledLines.withoutLabels(text).article();
+        return article.paragraphs().stream()
+                .map(paragraph -> multiLabel.predict(article.text(paragraph)))
                 .map(prediction -> PredictedRows.line(prediction.labels(), MultiLabelCorpus.SEPARATOR))
                 .collect(Collectors.joining());
     }
@@ -169,9 +172,10 @@ public final class ClassifyCommand extends ArticleCommand {
     }
 
     private String record(TitledPredictions records, Document document) {
-        if (!(document instanceof Document.Text text)) {
+        if (!(document instanceof Document.Text read)) {
             return records.of((Document.Failed) document, unit());
         }
+        Document.Text text = LabelledLines.withoutLabels(read);
         CleanedArticle result = text.clean(cleaner);
         outcomes.count(result);
         if (result.verdicts().stream().anyMatch(ClassifyCommand::isReviewedForTopic)) {

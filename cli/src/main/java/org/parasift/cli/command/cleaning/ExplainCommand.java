@@ -31,6 +31,7 @@ import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
 import picocli.CommandLine.Command;
@@ -96,8 +97,9 @@ public final class ExplainCommand extends BaseCommand {
     protected void run() throws IOException {
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         multiLabel.ifPresent(classifier -> EncoderMessages.stateLimit(console, classifier.recipe()));
-        Function<Document.Text, String> explainer =
+        Function<Document.Text, String> ofText =
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
+        Function<Document.Text, String> explainer = ofText.compose(LabelledLines::withoutLabels);
         TemplateCoverage coverage = model.templateCoverage();
         output.write(console, out -> {
             if (ids.isEmpty()) {

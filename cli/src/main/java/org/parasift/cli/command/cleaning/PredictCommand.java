@@ -20,6 +20,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
@@ -221,7 +222,9 @@ public final class PredictCommand extends BaseCommand {
         }
         // With --all-probabilities a blank text gets the prior, because the Python package needs a class for every row.
         boolean unlabelled = text.article().paragraphs().isEmpty() && !allProbabilities;
-        PredictedRows.Result result = unlabelled ? PredictedRows.Result.NONE : predictor.predict(text, inContext);
+        PredictedRows.Result result = unlabelled
+                ? PredictedRows.Result.NONE
+                : predictor.predict(LabelledLines.withoutLabels(text), inContext);
         Document.Text row = RowInContext.of(text).map(RowInContext::row).orElse(text);
         if (rows.isTable()) {
             return () -> rows.of(row, result);

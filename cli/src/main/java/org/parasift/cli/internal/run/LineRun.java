@@ -16,6 +16,7 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
 import org.parasift.io.internal.write.PredictionRecords;
@@ -127,7 +128,7 @@ public final class LineRun {
             }
             done.records++;
             try {
-                session.open(cursor.text());
+                session.open(LabelledLines.text(cursor.text()));
                 done.lines.writeBytes(labels.get(session.classify(0)));
             } catch (InvalidInputException e) {
                 fail(done, String.valueOf(e.getMessage()));

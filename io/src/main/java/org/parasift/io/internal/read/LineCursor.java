@@ -54,7 +54,7 @@ public final class LineCursor {
         return line;
     }
 
-    /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large, blank or not text. */
+    /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large, not text, or blank apart from labels. */
     public String text() {
         if (end - start > batch.largest()) {
             String found = "a record of more than " + batch.largest() + " bytes";
@@ -76,6 +76,9 @@ public final class LineCursor {
         String text = ParagraphSplitter.trim(decoded);
         if (text.isEmpty()) {
             throw new InvalidInputException(batch.name(), line, "a blank line", "a text");
+        }
+        if (LabelledLines.text(text).isEmpty()) {
+            throw new InvalidInputException(batch.name(), line, "a line of only fastText labels", "a text");
         }
         return text;
     }

@@ -1,16 +1,14 @@
 package org.parasift.io.internal.read;
 
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.text.Article;
 import org.parasift.train.io.Notices;
 
-/** Reads each line as an article of one paragraph. A blank or malformed line becomes a failed record. */
+/** Reads each line as an article of one paragraph; see {@link LabelledLines}. A blank or malformed line becomes a failed record. */
 final class Lines extends DocumentReader {
     private final LineBatches batches;
     private @Nullable LineCursor cursor;
@@ -35,7 +33,7 @@ final class Lines extends DocumentReader {
         }
         String id = InputFiles.id(name) + ":" + cursor.line();
         try {
-            return new Document.Text(id, Article.of(id, List.of(cursor.text())), origin(Format.LINES));
+            return new Document.Text(id, LabelledLines.article(id, cursor.text()), origin(Format.LINES));
         } catch (InvalidInputException e) {
             return new Document.Failed(id, String.valueOf(e.getMessage()));
         }
