@@ -66,7 +66,8 @@ class TextClassifier:
             fit selects thresholds for macro F1, so that rare labels are found.
         encoder: The folder of a pretrained sentence encoder, which the model then needs for every prediction.
             It requires the environment variable PARASIFT_ENCODER_JAR.
-        encoder_prefix: What the encoder expects before every text, such as "query: " for e5.
+        encoder_prefix: What the encoder expects before every text, such as "query: " for e5. By default, it is
+            the folder's own prompt.
         drop_label: The label of the paragraphs that cleaning removes. With two labels, fit then fine-tunes the
             built-in model, so that the saved model can clean articles.
 
@@ -183,7 +184,7 @@ class TextClassifier:
         loaded = cls()
         if "encoder" in (manifest := _model_file.manifest(model.content)):
             loaded.encoder = encoder or model.encoder_folder
-            loaded.encoder_prefix = manifest.get("encoder.prefix") or None
+            loaded.encoder_prefix = manifest.get("encoder.prefix")
         return loaded._set_model(model.content, *_saved_classes.read(model), summary="")
 
     def close(self) -> None:

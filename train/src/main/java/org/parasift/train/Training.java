@@ -149,14 +149,18 @@ public final class Training {
         return ruleOutFineTuning("recipe");
     }
 
-    /** Also tries the sentence encoder in a folder. This requires {@code parasift-encoder}. */
+    /** Also tries the sentence encoder in a folder, with the folder's own prompt. This requires {@code parasift-encoder}. */
     public Training encoder(Path folder) {
-        return encoder(folder, "");
+        return encoder(SentenceEncoder.forTraining(folder, null));
     }
 
     /** Also tries a sentence encoder that expects a prefix before every text, such as {@code "query: "}. */
     public Training encoder(Path folder, String prefix) {
-        encoder = SentenceEncoder.forTraining(folder, prefix);
+        return encoder(SentenceEncoder.forTraining(folder, Objects.requireNonNull(prefix, "prefix")));
+    }
+
+    private Training encoder(SentenceEncoder opened) {
+        encoder = opened;
         return ruleOutFineTuning("encoder");
     }
 

@@ -77,7 +77,7 @@ final class OwnLabelsRun {
         }
         for (Map.Entry<String, List<Example>> set : train.entrySet()) {
             progress.accept(set.getKey());
-            SentenceEncoder encoder = SentenceEncoder.forTraining(encoderFolder, "");
+            SentenceEncoder encoder = SentenceEncoder.forTraining(encoderFolder, null);
             hashes.put(
                     encoder.reference().name() + "/" + encoder.reference().graph() + " with its tokenizer",
                     encoder.reference().hash());

@@ -23,8 +23,9 @@ final class EncoderTraining {
             names = "--encoder-prefix",
             paramLabel = "TEXT",
             description =
-                    "Put this before every text for the encoder, such as 'query: ' for e5. The model remembers it.")
-    private String prefix = "";
+                    "Put this before every text for the encoder, such as 'query: ' for e5 (default: the"
+ + " folder's prompt). The model remembers it.")
+    private @Nullable String prefix;
 
     private @Nullable SentenceEncoder encoder;
 
