@@ -1,5 +1,6 @@
 package org.parasift.train;
 
+import org.parasift.train.corpus.Example;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -174,11 +175,23 @@ public final class MultiLabelRun {
         if (labels > SparseWeights.MAX_LABELS) {
             throw texts.invalid(labels + " labels", "at most " + SparseWeights.MAX_LABELS + "; see --label-column");
         }
-        Split split = Split.byText(texts, corpus.size() > ENOUGH_FOR_THREE_FOLDS ? 3 : 5, seed);
+        Split split = Split.byText(withUniformCells(corpus), corpus.size() > ENOUGH_FOR_THREE_FOLDS ? 3 : 5, seed);
         if (split.folds() < 2) {
             throw texts.invalid("only one text and its near-duplicates", "two or more different texts");
         }
         return split;
+    }
+
+    /** The folds are stratified by label cell, and must not depend on how a set of labels is written. */
+    private static Corpus withUniformCells(MultiLabelCorpus corpus) {
+        Corpus texts = corpus.texts();
+        List<Example> rows = new ArrayList<>();
+        for (Example row : texts.counted()) {
+            List<String> labels = corpus.labels(rows.size());
+            String cell = labels.isEmpty() ? "[]" : String.join(MultiLabelCorpus.SEPARATOR, labels);
+            rows.add(row.labelled(cell, row.kind(), row.sure()));
+        }
+        return new Corpus(texts.name(), texts.file(), true, texts.articles(), rows, texts.hashes(), texts.replaced());
     }
 
     private static MultiLabelModel fit(MultiLabelCorpus corpus, Split split, MultiLabelValidation best, long seed) {
