@@ -19,8 +19,8 @@ from sklearn.pipeline import Pipeline
 from sklearn.utils.validation import check_is_fitted
 
 import parasift
-from parasift import TextClassifier, _arrays, _labels
-from samples import PROMO, SUBJECTS, about, command_line
+from parasift import TextClassifier, _arrays, _labels, _model_file
+from samples import PROMO, SUBJECTS, TALKS, about, command_line
 
 pytestmark = pytest.mark.usefixtures("temporary_folder")
 
@@ -83,6 +83,19 @@ def test_the_model_file_is_that_of_the_command_line(fitted, tmp_path):
     fitted.save(tmp_path / "模型.psm")
     answer = command_line("predict", "-", "--to=jsonl", "-m", tmp_path / "模型.psm", stdin=records).splitlines()[0]
     assert json.loads(answer)["parasift"]["probability"] == fitted.predict_proba(TEXTS[:1]).max()
+
+
+def test_drop_label_gives_a_cleaner_with_the_callers_classes(tmp_path):
+    story = TALKS.splitlines()
+    spam = [PROMO, "Share this article", "Follow us on social media"]
+    with TextClassifier(drop_label=0).fit(story + spam, [1] * len(story) + [0] * len(spam)) as classifier:
+        assert classifier.predict([story[0], PROMO]).tolist() == [1, 0]
+        classifier.save(tmp_path / "cleaner.psm")
+    assert _model_file.labels((tmp_path / "cleaner.psm").read_bytes()) == ["0", "1"]
+    with parasift.Cleaner(model=tmp_path / "cleaner.psm") as cleaner:
+        assert cleaner.clean(TALKS + "\n" + PROMO).text.split() == TALKS.split()
+    with pytest.raises(ValueError, match="drop_label is 'junk'"):
+        TextClassifier(drop_label="junk").fit(TEXTS, LABELS)
 
 
 def test_a_pickle_contains_the_model_and_needs_no_other_library(fitted):

@@ -3,6 +3,8 @@ package org.parasift.encoder.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.parasift.train.Training;
+import org.parasift.train.TrainingResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -163,6 +165,16 @@ class EncoderCommandsTest {
         assertThat(run(table(), "train", "-", "--encoder", encoder, "--vectors=built-in")
                         .refusal(2))
                 .contains("cannot be combined");
+    }
+
+    @Test
+    void javaTrainsTheModelOfTheCommandLine() throws IOException {
+        Path table = Files.writeString(folder.resolve("table.csv"), table());
+        run("", "train", table, "--encoder", encoder, "-o", model).output();
+        TrainingResult result = Training.of(table).encoder(encoder).run();
+
+        assertThat(result.classifier().classifyText("merger").label()).isEqualTo("2");
+        assertThat(ModelOption.bytes(result.model())).isEqualTo(Files.readAllBytes(model));
     }
 
     private static String table() {

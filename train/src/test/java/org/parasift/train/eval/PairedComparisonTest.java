@@ -90,7 +90,7 @@ class PairedComparisonTest {
             b.addAll(Guesses.of("a" + i + " spam " + (i >= 26 ? 0.2 : 0.9), "a" + i + " on-topic 0.1"));
         }
         assertThat(compare(a, b).sentence("A", "B"))
-                .matches("Undecided: 30 articles do not show which is better; confirming B's lead in F1 of spam"
+                .matches("Undecided: 30 articles do not show which is better; confirming B's lead in spam F1"
                         + " would take about \\d{3}\\.");
     }
 

@@ -111,7 +111,7 @@ class ReportTest {
     @Test
     void thePageOfAFewArticlesClaimsNothing() throws IOException {
         assertThat(seedReport.html())
-                .containsPattern("<b>built-in.*</b> scores F1 ")
+                .containsPattern("<b>built-in.*</b> scores spam F1 ")
                 .contains("There are too few articles to say whether more would help.")
                 .doesNotContain("is significantly", "should help", "helps little");
     }
@@ -230,7 +230,7 @@ class ReportTest {
         }
         assertThat(html)
                 .contains(
-                        "On 99 paragraphs of 5 articles held out from training, the model finds",
+                        "On 99 paragraphs of 5 articles held out from training, the model removes",
                         "99 paragraphs are too few to estimate performance on other data.",
                         "2 articles in 1 cluster share text",
                         "memorized them: 0 of 99.",
@@ -342,7 +342,7 @@ class ReportTest {
     @Test
     void theVerdictFollowsTheThresholdsNotTheLikelierLabel() throws IOException {
         Report even = evaluated(trees());
-        assertThat(even.html()).contains("the model finds ").doesNotContain("(drop threshold");
+        assertThat(even.html()).contains("the model removes ").doesNotContain("(drop threshold");
         long spam = even.evaluation().scores().count("spam", "spam");
         assertThat(spam).isPositive();
         // logistic(1) is 0.73: all that is short would be called spam and is only to be reviewed.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,34 @@ class OwnLabelsTest {
     @Test
     @Tag("slow")
     @Tag("ci")
+    @Tag("model")
+    void trainingSaysIfTheModelForgetsCommonSpam() throws IOException {
+        List<String> lines = Files.readAllLines(EXAMPLES.resolve("paragraphs.csv"));
+        List<String> twoSpamRows = Stream.concat(
+                        lines.stream().filter(line -> !line.startsWith("spam,")),
+                        lines.stream().filter(line -> line.startsWith("spam,")).limit(2))
+                .toList();
+
+        assertThat(train(Files.write(folder.resolve("two.csv"), twoSpamRows)).out())
+                .contains("warning   the saved model is worse than the built-in model on common spam");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("ci")
+    void rowsThatAreLeftOutAreNamed() throws IOException {
+        String news = "The foreign ministers of Armenia and Azerbaijan met in Brussels to negotiate a peace treaty.";
+        Path table = Files.writeString(
+                folder.resolve("news.csv"),
+                Files.readString(EXAMPLES.resolve("paragraphs.csv")) + "spam," + news + "\n");
+
+        assertThat(train(table).out())
+                .containsPattern("left out  .*\n +.*news.csv:84 'The foreign ministers of Armenia");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("ci")
     void tableOfSpamTeachesTheBuiltInModel() throws IOException {
         Path table = EXAMPLES.resolve("paragraphs.csv");
 
@@ -139,7 +168,9 @@ class OwnLabelsTest {
                         "chosen    fine-tuned",
                         "\nfrom scratch ",
                         "held-out texts, compared with built-in",
-                        "Tribuo's LibLinear");
+                        "label F1  spam F1  on-topic recall",
+                        "Tribuo's LibLinear")
+                .doesNotContain("is worse than");
         assertThat(ModelFile.read(model()).manifest())
                 .containsKeys("choice.001", "choice.002", "choice.003")
                 .containsEntry("provenance.trainer.solver", "L2R_LR");

@@ -50,10 +50,9 @@ class LibraryExamplesTest {
 
     @Test
     void trainsAModel() throws Exception {
-        copyFolder("seeds");
-        assertEquals(List.of("[on-topic, spam]"), run("Train a model"));
-        ParagraphClassifier trained = ParagraphClassifier.load(folder.resolve("model.psm"));
-        assertEquals(List.of("on-topic", "spam"), trained.model().labels());
+        assertEquals(List.of("sport"), run("Train a model"));
+        ParagraphClassifier trained = ParagraphClassifier.load(folder.resolve("sections.psm"));
+        assertEquals(List.of("business", "sport"), trained.model().labels());
     }
 
     @Test

@@ -1,0 +1,116 @@
+package org.parasift.cli.command.training;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ModelFile;
+import org.parasift.cli.Run;
+import org.parasift.train.Training;
+import org.parasift.train.corpus.CorpusReader;
+
+/** Trains and scores cleaning models whose two labels have other names than on-topic and spam. */
+class LabelNamesCommandsTest {
+    private static final Path EXAMPLES = Run.PROJECT.resolve("docs/examples");
+
+    @TempDir
+    Path folder;
+
+    private Run run(Object... words) {
+        return Run.in(folder, "", words);
+    }
+
+    private Path renamed(String file, String story, String spam) throws IOException {
+        String rows = Files.readString(EXAMPLES.resolve(file))
+                .replaceAll("(?m)^on-topic,", story + ",")
+                .replaceAll("(?m)^spam,", spam + ",");
+        return Files.writeString(folder.resolve(story + "-" + file), rows);
+    }
+
+    private static JsonNode json(String text) throws IOException {
+        return new ObjectMapper().readTree(text);
+    }
+
+    @Test
+    void evaluateScoresTheBuiltInModelOnOtherNames() throws IOException {
+        Path standard = EXAMPLES.resolve("paragraphs-test.csv");
+        Path own = renamed("paragraphs-test.csv", "keep", "drop");
+        JsonNode anyTopic =
+                json(run("evaluate", standard, "--any-topic", "--json=-").out());
+        JsonNode ofOwn =
+                json(run("evaluate", own, "--drop-label=drop", "--json=-").out());
+        Path geopolitics = renamed("paragraphs-test.csv", "geopolitics", "spam");
+
+        assertThat(ofOwn.at("/perLabel/drop")).isNotEmpty().isEqualTo(anyTopic.at("/perLabel/spam"));
+        assertThat(ofOwn.at("/decisions/f1")).isEqualTo(anyTopic.at("/decisions/f1"));
+        assertThat(json(run("evaluate", geopolitics, "--json=-").out()).get("decisions"))
+                .isEqualTo(json(run("evaluate", standard, "--json=-").out()).get("decisions"));
+        assertThat(run("evaluate", own).err()).contains("--drop-label says which");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("ci")
+    void aTableWithOwnNamesGivesACleaner() throws IOException {
+        Path table = renamed("paragraphs.csv", "keep", "drop");
+        Path test = renamed("paragraphs-test.csv", "keep", "drop");
+        Path model = folder.resolve("own.psm");
+        Path report = folder.resolve("own.html");
+        Run train = run("train", table, "--drop-label=drop", "-o", model, "--report", report, "--no-learning-curve");
+        Training.of(table).dropLabels("drop").run().save(folder.resolve("java.psm"));
+
+        assertThat(train.succeeded().out())
+                .contains("method    fine-tuning", "label F1  spam F1  keep recall", "topic     no filter")
+                .doesNotContain("on-topic");
+        assertThat(report).content().contains("of the rows labelled <b>drop</b>");
+        assertThat(folder.resolve("java.psm")).hasSameBinaryContentAs(model);
+        assertThat(json(Files.readString(folder.resolve("own.metrics.json"))).fieldNames())
+                .toIterable()
+                .contains("perLabel", "choice", "decisions", "selection");
+        assertThat(run("clean", EXAMPLES.resolve("page.html"), "-m", model, "--removed", folder.resolve("log.jsonl"))
+                        .succeeded()
+                        .err())
+                .doesNotContain("never seen");
+        assertThat(folder.resolve("log.jsonl")).content().contains("\"drop\"").doesNotContain("\"spam\"");
+        assertThat(run("compare", "built-in", model, test).succeeded().out()).contains("\nspam F1 ", "\nkeep recall ");
+        assertThat(run("evaluate", EXAMPLES.resolve("paragraphs-test.csv"), "-m", model)
+                        .code())
+                .isZero();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("ci")
+    void articlesWithOwnNamesAreFineTunedAndAdapted() throws IOException {
+        Path articles = Files.writeString(
+                folder.resolve("articles.csv"),
+                CorpusReader.readSeeds(Run.SEEDS).counted().stream()
+                        .map(row -> String.join(
+                                ",",
+                                row.article().id(),
+                                "" + row.paragraph(),
+                                row.label().equals("spam") ? "junk" : "news",
+                                '"' + row.text().replace("\"", "\"\"") + '"'))
+                        .collect(Collectors.joining("\n", "article,paragraph,label,text\n", "\n")));
+        Path model = folder.resolve("own.psm");
+        Path adapted = folder.resolve("adapted.psm");
+
+        assertThat(run("train", articles, "--drop-label=junk", "-o", model)
+                        .succeeded()
+                        .out())
+                .contains("chosen    fine-tuned", "labels junk, news");
+        assertThat(ModelFile.read(model).manifest()).containsKeys("choice.003", "labelThresholds", "scores.f1.junk");
+        run("adapt", articles, "--unlabelled", articles, "-m", model, "--anyway", "-o", adapted)
+                .succeeded();
+        assertThat(ModelFile.read(adapted).labels()).isEqualTo(List.of("junk", "news"));
+        assertThat(ModelFile.read(adapted).dropLabels()).containsExactly("junk");
+    }
+}

@@ -1,0 +1,278 @@
+package org.parasift.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Verdict;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.run.Route;
+import org.parasift.train.tribuo.CorpusDataSource;
+import org.tribuo.classification.dtree.CARTClassificationTrainer;
+import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
+
+class TrainingTest {
+    private static final Path ROOT = Path.of(System.getProperty("parasift.root", ".."));
+    private static final Path EXAMPLES = ROOT.resolve("docs/examples");
+    private static final String SPORT = "The goalkeeper saved a penalty in the final";
+
+    @TempDir
+    Path folder;
+
+    private static List<Example> rows(String file) throws IOException {
+        return CorpusReader.readCsv(EXAMPLES.resolve(file), CsvColumns.USUAL).counted();
+    }
+
+    private static List<String> texts(List<Example> rows) {
+        return rows.stream().map(Example::text).toList();
+    }
+
+    private static Training sections() throws IOException {
+        List<Example> rows = rows("sections.csv");
+        return Training.of(texts(rows), rows.stream().map(Example::label).toList());
+    }
+
+    private static Training paragraphs(String story, String spam) throws IOException {
+        List<Example> rows = rows("paragraphs.csv");
+        return Training.of(
+                texts(rows),
+                rows.stream()
+                        .map(row -> row.label().equals("spam") ? spam : story)
+                        .toList());
+    }
+
+    @Test
+    void listsGiveTheModelOfTheirFile() throws IOException {
+        TrainingResult result = sections().run();
+        TrainingResult ofFile = Training.of(EXAMPLES.resolve("sections.csv")).run();
+        Path file = folder.resolve("sections.psm");
+        result.save(file);
+
+        Verdict verdict = result.classifier().classifyText(SPORT);
+        assertThat(verdict.label()).isEqualTo("sport");
+        assertThat(ofFile.classifier().classifyText(SPORT)).isEqualTo(verdict);
+        assertThat(ParagraphClassifier.load(file).classifyText(SPORT)).isEqualTo(verdict);
+        assertThat(result.scores()).isEqualTo(ofFile.scores());
+        assertThat(result.scores().accuracy()).isGreaterThan(0.9);
+        assertThat(result.reason()).isEqualTo("from scratch, because there are more than two labels");
+        assertThat(result.warnings()).anyMatch(warning -> warning.contains("too few"));
+        assertThat(folder.toFile().list())
+                .containsExactlyInAnyOrder("sections.psm", "sections.manifest.json", "sections.metrics.json");
+    }
+
+    @Test
+    void progressNeverGoesBackAfterTheCandidates() throws IOException {
+        Map<String, Double> steps = new LinkedHashMap<>();
+        Training training = sections();
+        training.options().progress = (what, done, of) -> steps.put(what, (double) done / of);
+        training.run();
+
+        assertThat(steps.keySet()).anyMatch(step -> step.startsWith("trying 2 ")).last().isEqualTo("writing");
+        assertThat(List.copyOf(steps.values())).isSorted();
+    }
+
+    @Test
+    void wrongListsAreRefused() {
+        List<String> two = List.of("first text", "second text");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Training.of(two, List.of("a")))
+                .withMessageContaining("2 texts and 1 labels");
+        assertThatIllegalArgumentException().isThrownBy(() -> Training.of(List.of(), List.of()));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Training.of(two, List.of("a", "a")))
+                .withMessageContaining("all texts have the label 'a'");
+        assertThatNullPointerException()
+                .isThrownBy(() -> Training.of(Arrays.asList("text", null), List.of("a", "b")))
+                .withMessage("texts has null at index 1");
+        assertThatNullPointerException()
+                .isThrownBy(() -> Training.of(two, Arrays.asList(null, "b")))
+                .withMessage("labels has null at index 0");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> Training.of(two, List.of("a", "b")).dropLabels("c"))
+                .withMessageContaining("'c' (expected one of a, b");
+    }
+
+    @Test
+    void skippedRowsAreReported() {
+        TrainingResult result = Training.of(
+                        List.of("the team won", " ", "shares fell", "a late goal", "profits rose"),
+                        List.of("sport", "sport", "NA", "sport", "NA"))
+                .recipe(Recipes.named("words").orElseThrow())
+                .run();
+
+        assertThat(result.model().labels()).containsExactly("NA", "sport");
+        assertThat(result.warnings().get(0)).contains("blank text", "list:2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "on-topic spam,    '',   false, FINE_TUNING,  ''",
+        "Geopolitics spam, '',   false, FINE_TUNING,  ''",
+        "keep drop,        drop, false, FINE_TUNING,  ''",
+        "0.0 1.0,          1,    false, FINE_TUNING,  ''",
+        "keep drop,        '',   false, FROM_SCRATCH, ''",
+        "keep drop,        drop, true,  FROM_SCRATCH, 'safely, omit fromScratch.'",
+        "ham spam,         '',   false, FROM_SCRATCH, 'safely, train with --drop-label spam.'",
+        "ad news spam,     '',   false, FROM_SCRATCH, merge the labels into two and train with --drop-label spam",
+        "ad news sport,    ad,   false, FROM_SCRATCH, merge the labels into two and train with --drop-label ad"
+    })
+    void labelsAndOptionsSelectTheRoute(
+            String labels, String drop, boolean fromScratch, Route.Method method, String advice) {
+        List<String> names = List.of(labels.split(" ", -1));
+        Corpus corpus = LabelledLists.singleLabel(
+                names.stream().map(name -> "a text on " + name).toList(), names);
+        Training training =
+                drop.isEmpty() ? Training.of(corpus) : Training.of(corpus).dropLabels(drop);
+        Route route = Route.of(corpus, (fromScratch ? training.fromScratch() : training).options());
+
+        assertThat(route.method()).isEqualTo(method);
+        String given = route.adviceOnCleaning(corpus, training.options()).orElse("");
+        assertThat(given).contains(advice);
+        assertThat(given.isEmpty()).isEqualTo(advice.isEmpty());
+    }
+
+    @Test
+    void contradictingOptionsAreRefused() throws IOException {
+        Model builtIn = ParagraphClassifier.builtIn().model();
+
+        assertThatIllegalStateException()
+                .isThrownBy(paragraphs("on-topic", "spam").startFrom(builtIn).fromScratch()::run)
+                .withMessage("startFrom applies to fine-tuning and cannot be combined with fromScratch");
+        assertThatThrownBy(sections().startFrom(builtIn)::run)
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining("which startFrom requires");
+    }
+
+    @Test
+    void aTribuoTrainerGivesTheSameModelEveryTime() throws IOException {
+        Training training = sections().trainer(new LogisticRegressionTrainer());
+        TrainingResult first = training.run();
+
+        assertThat(training.run().classifier().classifyText(SPORT))
+                .isEqualTo(first.classifier().classifyText(SPORT));
+        assertThat(first.model().manifest().get("provenance.trainer")).contains("org.tribuo");
+        assertThatIllegalStateException().isThrownBy(first::tribuoModel).withMessageContaining("use classifier");
+    }
+
+    @Test
+    void aModelThatCannotBeExportedStaysInTribuosFormat() throws IOException {
+        List<String> texts = new ArrayList<>();
+        IntStream.range(0, 30).forEach(i -> texts.add((i % 2 == 0 ? "goal w" : "bank w") + i));
+        TrainingResult result = Training.of(
+                        texts, texts.stream().map(text -> text.substring(0, 4)).toList())
+                .trainer(new CARTClassificationTrainer())
+                .run();
+        result.save(folder.resolve("tree.tribuo"));
+        var saved = org.tribuo.Model.deserializeFromFile(folder.resolve("tree.tribuo"));
+        var input = CorpusDataSource.examples(
+                Article.of("a", List.of("goal")), CorpusDataSource.recipeOf(result.tribuoModel()));
+
+        assertThat(result.tribuoModel().predict(input).get(0).getOutput().getLabel())
+                .isEqualTo("goal");
+        assertThat(saved.getOutputIDInfo().size()).isEqualTo(2);
+        assertThat(result.scores().accuracy()).isEqualTo(1);
+        assertThatIllegalStateException().isThrownBy(result::classifier).withMessageContaining("use tribuoModel");
+        assertThatIllegalArgumentException().isThrownBy(() -> result.save(folder.resolve("tree.psm")));
+    }
+
+    @Test
+    void listsMayHaveSeveralLabels() throws IOException {
+        List<Example> rows =
+                MultiLabelCorpus.read(EXAMPLES.resolve("tags.csv")).texts().counted();
+        List<Set<String>> labels =
+                rows.stream().map(row -> Set.of(row.label().split(";", -1))).toList();
+        TrainingResult result = Training.ofMultiLabel(texts(rows), labels).run();
+        String text = "Heavy rain delayed the potato harvest";
+
+        assertThat(result.multiLabelClassifier().predict(text))
+                .isEqualTo(Training.ofMultiLabel(EXAMPLES.resolve("tags.csv"))
+                        .run()
+                        .multiLabelClassifier()
+                        .predict(text));
+        assertThat(result.multiLabelClassifier().predict(text).labels()).contains("farming", "weather");
+        assertThat(result.multiLabelScores().microF1()).isGreaterThan(0.7);
+        assertThatIllegalStateException().isThrownBy(result::scores).withMessageContaining("multiLabelScores");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("ci")
+    void theNamesOfTwoLabelsDoNotChangeTheModel() throws IOException {
+        Model anyTopic = ParagraphClassifier.builtIn().model().anySubject();
+        TrainingResult standard =
+                paragraphs("on-topic", "spam").startFrom(anyTopic).run();
+        TrainingResult named = paragraphs("keep", "drop").dropLabels("drop").run();
+        Article article = ParagraphSplitter.split("a", Files.readString(EXAMPLES.resolve("news.txt")));
+
+        assertThat(named.model().judgesSubject()).isFalse();
+        assertThat(named.model().manifest())
+                .containsEntry("data.labels", "drop, keep")
+                .containsKeys("scores.f1.drop", "scores.f1.keep")
+                .doesNotContainKey("scores.f1.spam");
+        assertThat(named.scores().label("drop")).isEqualTo(standard.scores().label("spam"));
+        assertThat(named.evaluation().decided().orElseThrow().counts())
+                .isEqualTo(standard.evaluation().decided().orElseThrow().counts());
+        assertThat(named.classifier().classify(article))
+                .extracting(verdict -> verdict.probability("drop"))
+                .isEqualTo(standard.classifier().classify(article).stream()
+                        .map(verdict -> verdict.probability("spam"))
+                        .toList());
+        // A model remembers which of its labels is spam.
+        assertThat(paragraphs("keep", "drop")
+                        .startFrom(named.model())
+                        .run()
+                        .model()
+                        .dropLabels())
+                .containsExactly("drop");
+    }
+
+    @Test
+    void aLossAgainstTheStartingModelIsReported() {
+        Decisions base = new Decisions(8, 8, 0, 0, 10, 30);
+
+        assertThat(TrainedModel.worseThanBase("built-in", base, base)).isEmpty();
+        assertThat(TrainedModel.worseThanBase("built-in", new Decisions(8, 7, 0, 0, 10, 30), base)
+                        .orElseThrow())
+                .contains("it removes 7 spam and 1 story rows, instead of 8 spam and 0 story rows");
+    }
+
+    @Test
+    void fineTunerRefusesAnUnknownLabel() {
+        FineTuner tuner = new FineTuner(ParagraphClassifier.builtIn().model(), 1);
+        List<Example> rows = List.of(Example.ofText("1", "Share this article", "Spam", ""));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> tuner.fit(rows))
+                .withMessageContaining("label 'Spam' in article '1' (expected on-topic or spam");
+        assertThatIllegalArgumentException().isThrownBy(() -> tuner.fitTexts(rows));
+    }
+}
