@@ -22,9 +22,8 @@ final class EncoderTraining {
     @Option(
             names = "--encoder-prefix",
             paramLabel = "TEXT",
-            description =
-                    "Put this before every text for the encoder, such as 'query: ' for e5 (default: the"
- + " folder's prompt). The model remembers it.")
+            description = "Put this before every text for the encoder, such as 'query: ' for e5 (default: the"
+                    + " folder's prompt). The model remembers it.")
     private @Nullable String prefix;
 
     private @Nullable SentenceEncoder encoder;
