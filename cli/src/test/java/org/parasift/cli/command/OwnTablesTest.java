@@ -62,6 +62,71 @@ class OwnTablesTest {
         assertModelReads(file);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            a.csv   | TITLE,CATEGORY,STORY | TEXT,LABEL,dQPARTxWm
+            a.tsv   | story␉line␉label     | PART␉TEXT␉LABEL
+            a.jsonl | ``                   | {"text": null, "maintext": "TEXT", "label": LABEL}
+            """)
+    void valuesOutrankNames(String name, String header, String row) throws IOException {
+        Path file = write(name, header, row);
+        assertThat(train(file).succeeded().err()).contains("the text is read from", "because");
+        assertModelReads(file);
+        train(write("b.csv", "text,label", "TEXT,LABEL")).succeeded();
+        assertModelReads(file);
+        assertThat(run("classify", file, "-m", model(), "--to", "labels").out()).isEqualTo(labels());
+    }
+
+    @Test
+    void aColumnWithAnAlternativeNameIsRemembered() throws IOException {
+        train(write("a.csv", "sentence,label", "TEXT,LABEL")).succeeded();
+        assertThat(predict(write("b.csv", "body,sentence", "some other words ROW,TEXT")))
+                .isEqualTo(labels());
+        assertThat(predict(write("c.csv", "sentence,text", "ROW,TEXT"))).isEqualTo(labels());
+    }
+
+    @Test
+    void cleanFindsTheTextInStandardInput() {
+        String story = "The two governments agreed on Tuesday to reopen the border crossing, their ministers said.";
+        String record = "{\"text\": null, \"maintext\": \"" + story + "\"}\n";
+        Run result = Run.in(root, record, "clean", "-", "--any-topic", "--to", "text")
+                .succeeded();
+        assertThat(result.out()).contains(story);
+        assertThat(result.err()).contains("read from 'maintext', because 'text' is empty");
+    }
+
+    @Test
+    void aHeaderOfDescriptionsIsNoRow() throws IOException {
+        Path file = write("a.csv", "Paragraph copied from the article,Is it about sport?", "TEXT,LABEL");
+        assertThat(train(file).succeeded().out()).contains("30 texts");
+        assertThat(Run.in(root, Files.readString(file), "predict", "-", "-m", model(), "--to", "labels")
+                        .out())
+                .isEqualTo(labels());
+        assertThat(run("evaluate", file, "-m", model(), "--text-column", "1", "--label-column", "2", "--lenient")
+                        .err())
+                .contains("the first row looks like a header");
+    }
+
+    @Test
+    void theArticleColumnAloneGroupsRows() throws IOException {
+        Path file = write("a.csv", "article,text,label", "aPART,TEXT,LABEL");
+        assertThat(run("train", file, "--article-column", "article", "--recipe", "words", "-o", model())
+                        .succeeded()
+                        .out())
+                .contains("5 articles");
+        assertThat(run("classify", file, "--article-column", "article")
+                        .succeeded()
+                        .out())
+                .contains("\na1,5,");
+    }
+
+    @Test
+    void anEmptyColumnIsNotReportedAsMissing() throws IOException {
+        Run refusal = train(write("a.csv", "text,title,label", ",TEXT,LABEL"));
+        assertThat(refusal.err()).contains("column 'text' is empty");
+        runSuggestion(refusal);
+    }
+
     @Test
     void aRefusalShowsTheCandidatesWithTheirValues() throws IOException {
         Run refusal = train(write("a.csv", "id,quote,first,second", "ROW,TEXT,LABEL,PART"));

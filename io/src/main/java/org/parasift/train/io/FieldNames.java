@@ -115,8 +115,8 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return cell.length() <= MAX_NAME_LENGTH && !cell.matches("[0-9]+");
     }
 
-    /** Returns whether a name is the requested one for the text or, unless the user chose that, a known alternative. */
-    boolean isTextName(String name) {
+    /** {@return whether a name is the requested one for the text or, unless the user chose that, a known alternative} */
+    public boolean isTextName(String name) {
         String plain = plain(name);
         return plain.equals(plain(name(Field.TEXT)))
                 || (!isNamed(Field.TEXT) && Field.TEXT.others().contains(plain));

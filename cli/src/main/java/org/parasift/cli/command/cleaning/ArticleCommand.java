@@ -94,6 +94,9 @@ abstract class ArticleCommand extends BaseCommand {
         pages = markup.read(model, read);
         classifier = pages.applyTo(ParagraphClassifier.of(read));
         input.readFor(read);
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--request-field")) { // a client knows its fields
+            input.selectColumns(spec, console);
+        }
         readPhrases(keepFiles, keep);
         readPhrases(dropFiles, drop);
         rescue = rescueOptions.read();

@@ -141,6 +141,7 @@ public final class ClassifyCommand extends ArticleCommand {
         check(!hasRules(), "phrase rules and topic exemptions do not apply to a multi-label model");
         check(!segments, "--segments does not apply to a multi-label model");
         input.readFor(multiLabel.manifest());
+        input.selectColumns(spec, console);
         Supplier<String> settings = () -> "classify " + input.text() + " " + ModelOption.fingerprint(multiLabel);
         withOutputFiles(List.of(), settings, files -> {
             RecordOutput out = files == null ? console.out() : files.out(0);

@@ -100,6 +100,7 @@ public final class ExplainCommand extends BaseCommand {
         Function<Document.Text, String> ofText =
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
         Function<Document.Text, String> explainer = ofText.compose(LabelledLines::withoutLabels);
+        input.selectColumns(spec, console);
         TemplateCoverage coverage = model.templateCoverage();
         output.write(console, out -> {
             if (ids.isEmpty()) {

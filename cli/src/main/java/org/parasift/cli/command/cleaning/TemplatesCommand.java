@@ -70,6 +70,7 @@ public final class TemplatesCommand extends BaseCommand {
         option.requireTemplateSupport(model);
         ParagraphClassifier classifier = markup.read(option, model).applyTo(ParagraphClassifier.of(model));
         input.readFor(model);
+        input.selectColumns(spec, console);
         input.emptyRows = true;
         try (InputReadings readings = InputReadings.repeated(console, input)) {
             TemplateLearning learning = new TemplateLearning(console, readings, input.threads());

@@ -130,6 +130,7 @@ public final class LabelCommand extends BaseCommand {
                 ? Document.Text::labelledSite
                 : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(named);
         ArticleSample articles = new ArticleSample(sample, site);
+        input.selectColumns(spec, console);
         try (Documents documents = input.open(console)) {
             UnlabelledArticles.read(console, documents, input.strict(), articles::add);
         }

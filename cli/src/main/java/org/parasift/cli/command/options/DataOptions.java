@@ -80,12 +80,7 @@ public final class DataOptions extends ReadingOptions {
 
     /** Reads a file, a folder, or standard input. */
     public Corpus read(Console console, @Nullable Path data) throws IOException {
-        CorpusOptions options = options(Objects.requireNonNull(data, "picocli requires the parameter"));
-        Corpus corpus = OptionValues.isDash(data)
-                ? CorpusReader.read(console.in(), "standard input", options)
-                : CorpusReader.read(data, options);
-        report(console, corpus);
-        return corpus;
+        return readForModel(console, data, Map.of());
     }
 
     /** Reads data that has at least two labels, and one per row. May change the {@linkplain #columns() columns}. */
@@ -113,11 +108,10 @@ public final class DataOptions extends ReadingOptions {
     /** Reads data to test a model on, with the training columns that its manifest lists. */
     public Corpus readForModel(Console console, @Nullable Path data, Map<String, String> manifest) throws IOException {
         Optional<LabelledInput> input = input(console, Objects.requireNonNull(data), Optional.empty());
-        if (input.isEmpty()) {
-            return read(console, data);
-        }
-        input.get().forModel(manifest);
-        Corpus corpus = input.get().read(CorpusReader::read);
+        input.ifPresent(file -> file.forModel(manifest));
+        Corpus corpus = input.isEmpty()
+                ? CorpusReader.read(data, options(data))
+                : input.get().read(CorpusReader::read);
         report(console, corpus);
         return corpus;
     }

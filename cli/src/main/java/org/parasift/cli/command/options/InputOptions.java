@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
+import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.cli.internal.columns.InputTables;
-import org.parasift.cli.internal.columns.ModelColumns;
 import org.parasift.cli.output.Console;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.StreamStart;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.train.io.Field;
@@ -29,7 +30,6 @@ import picocli.CommandLine.Parameters;
 public final class InputOptions extends ArticleOptions {
     private static final long serialVersionUID = 1;
     private static final long HEAP_PER_THREAD = 64 << 20;
-    private static final int EXAMINED_BYTES = 1 << 20;
 
     @Parameters(
             arity = "1..*",
@@ -59,7 +59,7 @@ public final class InputOptions extends ArticleOptions {
     private boolean interactive;
     private boolean markdown;
 
-    /** Standard input, once its first line has been examined. */
+    /** Standard input, once its start has been examined. */
     private transient @Nullable LookAhead examined;
 
     /** Sets whether HTML is read with the structure that Markdown output requires. */
@@ -73,16 +73,22 @@ public final class InputOptions extends ArticleOptions {
         emptyRows = true;
     }
 
-    /** Selects the training columns that a manifest lists, if the input has them and the command names no others. */
+    /** Selects the columns by the values of the first rows. */
+    public void selectColumns(CommandSpec command, Console console) throws IOException {
+        selectColumns(Map.of(), command, console);
+    }
+
+    /** Also selects the training columns that a manifest lists, if the input has them and the command names no others. */
     public void selectColumns(Map<String, String> manifest, CommandSpec command, Console console) throws IOException {
-        Map<Field, String> requested = Map.of(Field.TEXT, text, Field.ARTICLE, article(), Field.PARAGRAPH, paragraph());
-        ModelColumns columns = new ModelColumns(manifest, command, requested);
-        if (columns.isEmpty() || !InputTables.mayHaveColumns(from())) {
+        if (!InputTables.mayHaveColumns(from())) {
             return;
         }
+        Map<Field, String> requested = Map.of(Field.TEXT, text, Field.ARTICLE, article(), Field.PARAGRAPH, paragraph());
+        CommandColumns columns = new CommandColumns(manifest, command, requested);
         List<TableSource> tables = new ArrayList<>(InputTables.files(names(), readOptions()));
         if (names().contains(Documents.STANDARD_INPUT)) {
-            LookAhead in = new LookAhead(console.in(), EXAMINED_BYTES, head -> head[head.length - 1] == '\n');
+            boolean mayHaveHeader = !columns.isNumbered() && !from().equals(Optional.of(Format.JSONL));
+            LookAhead in = StreamStart.of(console.in(), mayHaveHeader);
             examined = in;
             tables.add(InputTables.of("standard input", () -> new ByteArrayInputStream(in.head()), readOptions()));
         }

@@ -21,6 +21,9 @@ public final class InputTables {
     private static final Set<Format> WITH_COLUMNS =
             Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
 
+    private static final Set<Format> WITHOUT_COLUMNS =
+            Set.of(Format.HTML, Format.XML, Format.MHTML, Format.DOCX, Format.WARC);
+
     /** The number of files that represent a folder. */
     private static final int PER_FOLDER = 20;
 
@@ -57,7 +60,10 @@ public final class InputTables {
                         .filter(file -> mayHaveColumns(options.format().or(() -> Format.of(file))))
                         .limit(PER_FOLDER)
                         .forEach(files::add);
-            } else {
+            } else if (options.format()
+                    .or(() -> Format.of(name))
+                    .filter(WITHOUT_COLUMNS::contains)
+                    .isEmpty()) {
                 files.add(name);
             }
         }

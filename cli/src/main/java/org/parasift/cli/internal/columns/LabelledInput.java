@@ -16,17 +16,18 @@ import java.util.stream.Stream;
 import org.parasift.cli.internal.arguments.GivenArguments;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
+import org.parasift.io.internal.columns.ColumnGuess;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.read.InputFiles;
-import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.columns.LabelledReader;
 import org.parasift.train.io.Field;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Reads a file of labelled data. Only if that fails does it examine the columns, so a file that can be read as requested
- * always is. Training then continues if there is just one choice; otherwise the error has a complete command to copy.
+ * Reads a file or pipe of labelled data for a command. If the columns are unclear or other options would help, the error has
+ * a complete command to copy.
  */
 public final class LabelledInput {
     /** A pipe is held in memory up to this size, so that it can be read again. */
@@ -47,11 +48,7 @@ public final class LabelledInput {
 
     private ReadingPlan plan;
     private boolean training = true;
-
-    /** Reads and checks the data. */
-    public interface Parser<T> {
-        T parse(InputStream in, String name, CorpusOptions options) throws IOException;
-    }
+    private Map<String, String> manifest = Map.of();
 
     /** Prepares to read a file, a named pipe, or - for standard input, for training. */
     public LabelledInput(Console console, CommandSpec command, Path file, ReadingPlan plan) throws IOException {
@@ -74,14 +71,10 @@ public final class LabelledInput {
                 plan.options().largest());
     }
 
-    /** Reads the data to test a model instead, with the columns that its manifest lists. */
-    public void forModel(Map<String, String> manifest) {
+    /** Reads the data for another purpose than training, with the columns that a model's manifest lists, if any. */
+    public void forModel(Map<String, String> modelManifest) {
         training = false;
-        ModelColumns columns = new ModelColumns(manifest, command, plan.columns());
-        plan = plan.with(columns.select(List.of(source), console));
-        plan = columns.encoding(List.of(source), console)
-                .map(plan::withEncoding)
-                .orElse(plan);
+        manifest = modelManifest;
     }
 
     /** Returns the columns in use, which {@link #read} may change. */
@@ -90,41 +83,40 @@ public final class LabelledInput {
     }
 
     /** Reads the data. Throws {@link AdviceException} if other options may help, and otherwise {@link InputException}. */
-    public <T> T read(Parser<T> parser) throws IOException {
+    public <T> T read(LabelledReader.Parser<T> parser) throws IOException {
+        Map<Field, String> requested = plan.columns();
+        if (plan.separator().isPresent()) {
+            requested.remove(Field.PARAGRAPH); // texts with several labels are never joined into articles
+        }
+        CommandColumns columns = new CommandColumns(manifest, command, requested);
+        plan = plan.with(columns.select(List.of(source), console));
+        plan = columns.encoding(List.of(source), console)
+                .map(plan::withEncoding)
+                .orElse(plan);
+        if (rest.isPresent()) {
+            try (InputStream in = new SequenceInputStream(source.bytes().open(), rest.get())) {
+                return parser.parse(in, source.name(), plan.options());
+            }
+        }
+        LabelledReader reader = new LabelledReader(source, plan.options(), training, console::complain);
         try {
-            return parse(parser, plan);
+            T data = reader.read(parser);
+            plan = plan.with(reader.guessed());
+            return data;
         } catch (InputException failure) {
-            if (rest.isPresent()) {
-                throw failure;
+            if (reader.question().isPresent()) {
+                throw ask(reader.question().get(), failure);
             }
-            Optional<ColumnChoice> choice = ColumnChoice.of(source, plan);
-            if (choice.isPresent()) {
-                return readWith(choice.get(), parser, failure);
-            }
+            plan = plan.with(reader.guessed());
             // Programs such as the Python package use pipes, and a command is of no use to their users.
-            throw piped ? failure : withRemedies(failure, Map.of());
+            throw piped && reader.guessed().isEmpty() ? failure : withRemedies(failure, reader.guessed());
         }
     }
 
-    private <T> T parse(Parser<T> parser, ReadingPlan how) throws IOException {
-        try (InputStream start = source.bytes().open()) {
-            InputStream in = rest.isPresent() ? new SequenceInputStream(start, rest.get()) : start;
-            return parser.parse(in, source.name(), how.options());
-        }
-    }
-
-    private <T> T readWith(ColumnChoice choice, Parser<T> parser, InputException failure) throws IOException {
-        Map<Field, String> columns = choice.best();
+    private AdviceException ask(ColumnGuess guess, InputException failure) throws IOException {
+        Map<Field, String> columns = guess.best();
         plan = plan.with(columns);
-        if (training && choice.isCertain()) {
-            console.complain(source.name() + ": " + choice.notice());
-            try {
-                return parse(parser, plan);
-            } catch (InputException next) {
-                throw withRemedies(next, columns);
-            }
-        }
-        List<String> advice = new ArrayList<>(choice.describe());
+        List<String> advice = new ArrayList<>(new CandidateList(guess).describe());
         if (!columns.isEmpty()) {
             List<Remedy> remedies =
                     new RemedySearch(source, plan, training).run().orElse(List.of());
@@ -132,7 +124,7 @@ public final class LabelledInput {
         }
         String message = String.valueOf(failure.getMessage());
         boolean ambiguous = message.contains("(expected one; see --");
-        throw new AdviceException(ambiguous ? message : source.name() + ": " + choice.problem(), advice, failure);
+        return new AdviceException(ambiguous ? message : source.name() + ": " + guess.problem(), advice, failure);
     }
 
     private RuntimeException withRemedies(InputException failure, Map<Field, String> columns) throws IOException {
@@ -148,7 +140,7 @@ public final class LabelledInput {
     /** Explains the remedies, and ends with the user's command after adding them and the columns. */
     private List<String> suggest(String heading, Map<Field, String> columns, List<Remedy> remedies) {
         List<String> lines = new ArrayList<>();
-        List<String> added = new ArrayList<>(ModelColumns.options(columns));
+        List<String> added = new ArrayList<>(CommandColumns.options(columns));
         for (Remedy remedy : remedies) {
             added.addAll(remedy.words());
             lines.add(ShellWords.line(remedy.words()) + " " + remedy.effect() + ".");

@@ -3,9 +3,7 @@ package org.parasift.cli.internal.columns;
 import java.nio.charset.Charset;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.parasift.train.corpus.CorpusOptions;
-import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.internal.columns.TrainingColumns;
 import org.parasift.train.io.Field;
 
@@ -26,22 +24,13 @@ public record ReadingPlan(CorpusOptions options, Optional<String> separator) {
 
     /** Returns a copy with some columns replaced. */
     ReadingPlan with(Map<Field, String> changes) {
-        Function<Field, String> name = field -> changes.getOrDefault(field, column(field));
-        CsvColumns columns = new CsvColumns(
-                name.apply(Field.ARTICLE),
-                name.apply(Field.PARAGRAPH),
-                name.apply(Field.LABEL),
-                name.apply(Field.TEXT),
-                name.apply(Field.KIND),
-                name.apply(Field.SURE),
-                name.apply(Field.SITE));
-        return with(columns, options.encoding(), options.lenient());
+        return new ReadingPlan(TrainingColumns.replace(options, changes), separator);
     }
 
-    private ReadingPlan with(CsvColumns columns, Optional<Charset> encoding, boolean lenient) {
+    private ReadingPlan with(Optional<Charset> encoding, boolean lenient) {
         return new ReadingPlan(
                 new CorpusOptions(
-                        columns,
+                        options.columns(),
                         encoding,
                         lenient,
                         options.strict(),
@@ -53,11 +42,11 @@ public record ReadingPlan(CorpusOptions options, Optional<String> separator) {
     }
 
     ReadingPlan withEncoding(Charset encoding) {
-        return with(options.columns(), Optional.of(encoding), options.lenient());
+        return with(Optional.of(encoding), options.lenient());
     }
 
     ReadingPlan lenient() {
-        return with(options.columns(), options.encoding(), true);
+        return with(options.encoding(), true);
     }
 
     ReadingPlan multiLabel(String labelSeparator) {

@@ -32,7 +32,7 @@ record Remedy(List<String> words, String effect, UnaryOperator<ReadingPlan> chan
     static final Remedy ALL_SURE = without(Field.SURE, "ignores the column 'sure'");
 
     private static Remedy without(Field field, String effect) {
-        return new Remedy(ModelColumns.option(field, ""), effect, plan -> plan.with(Map.of(field, "")));
+        return new Remedy(CommandColumns.option(field, ""), effect, plan -> plan.with(Map.of(field, "")));
     }
 
     static Remedy multiLabel(String separator) {

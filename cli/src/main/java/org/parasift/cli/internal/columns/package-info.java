@@ -1,6 +1,6 @@
 /**
- * Chooses the columns that a command reads. {@link LabelledInput} reads labelled data, and otherwise works out the
- * command that does; {@link ModelColumns} finds the columns of a model's training run in another file. Not public API.
+ * Applies the columns that {@code io} chooses to a command, and words the advice. {@link LabelledInput} reads labelled
+ * data, and otherwise works out the command that does; {@link CommandColumns} selects columns for any input. Not public API.
  */
 @NullMarked
 package org.parasift.cli.internal.columns;

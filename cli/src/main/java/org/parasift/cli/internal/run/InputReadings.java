@@ -95,7 +95,7 @@ public final class InputReadings implements Closeable {
     private InputStream spooled() throws IOException {
         if (standardInput == null) {
             standardInput = TemporaryFile.open();
-            console.in().transferTo(Channels.newOutputStream(standardInput));
+            input.standardInput(console).transferTo(Channels.newOutputStream(standardInput));
         }
         return new FilterInputStream(Channels.newInputStream(standardInput.position(0))) {
             @Override

@@ -13,9 +13,6 @@ import org.parasift.train.io.FieldNames;
  * the order.
  */
 public final class ColumnCandidates {
-    /** Names of people and places have fewer words on average. */
-    private static final double MIN_TEXT_WORDS = 2.5;
-
     private static final double MAX_LABEL_WORDS = 8;
 
     /** Up to this many recurring values are the answers to a question, however long they are. */
@@ -60,21 +57,17 @@ public final class ColumnCandidates {
         List<ColumnProfile> varied = columns.stream()
                 .filter(column -> column.kind() == ValueKind.WORDS && 5 * column.filled() > rows)
                 .filter(column ->
-                        !isAnswers(column) || (column.distinct() > 1 && isNamed(column, TEXT) && isProse(column)))
+                        !isAnswers(column) || (column.distinct() > 1 && isNamed(column, TEXT) && column.isProse()))
                 .sorted(Comparator.comparingDouble(column -> -textScore(column, rows)))
                 .toList();
         List<ColumnProfile> prose = varied.stream()
-                .filter(column -> isProse(column) || TEXT.contains(FieldNames.plain(column.name())))
+                .filter(column -> column.isProse() || TEXT.contains(FieldNames.plain(column.name())))
                 .toList();
         return prose.isEmpty()
                 ? varied.stream()
                         .filter(column -> !isNamed(column, BOOKKEEPING))
                         .toList()
                 : prose;
-    }
-
-    private static boolean isProse(ColumnProfile column) {
-        return column.meanWords() >= MIN_TEXT_WORDS;
     }
 
     private static boolean isAnswers(ColumnProfile column) {

@@ -18,6 +18,12 @@ public final class ColumnProfile {
     private static final Set<String> MISSING =
             Set.of("", "NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
 
+    /** Also stands for a missing value, if a column has nothing else. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("None|undefined|-++|\\[]|\\{}");
+
+    /** Names of people and places have fewer words on average. */
+    private static final double MIN_PROSE_WORDS = 2.5;
+
     /** A word, or about as much of a script without spaces. */
     private static final Pattern WORD = Pattern.compile(
             "[\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}]{1,2}|[\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]{1,4}|\\p{L}[\\S&&\\P{IsHan}]*+");
@@ -29,6 +35,12 @@ public final class ColumnProfile {
     private final Map<ValueKind, Integer> kinds = new EnumMap<>(ValueKind.class);
 
     private long filled;
+
+    /** The number of cells whose values were counted. */
+    private long counted;
+
+    /** The number of different values that are codes. */
+    private int codes;
 
     /** The number of words in the different values. */
     private long words;
@@ -43,8 +55,14 @@ public final class ColumnProfile {
             return;
         }
         filled++;
-        if (isCounted() && counts.merge(value, 1L, Long::sum) == 1) {
-            kinds.merge(ValueKind.of(value), 1, Integer::sum);
+        if (!isCounted()) {
+            return;
+        }
+        counted++;
+        if (counts.merge(value, 1L, Long::sum) == 1) {
+            ValueKind kind = ValueKind.of(value);
+            kinds.merge(kind, 1, Integer::sum);
+            codes += kind == ValueKind.WORDS && ValueKind.isCode(value) ? 1 : 0;
             words += words(value);
         }
     }
@@ -81,7 +99,7 @@ public final class ColumnProfile {
     }
 
     boolean contains(String cell) {
-        return counts.containsKey(key(cell));
+        return counts.keySet().stream().anyMatch(key(cell)::equalsIgnoreCase);
     }
 
     private boolean isCounted() {
@@ -99,6 +117,32 @@ public final class ColumnProfile {
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .orElse(ValueKind.WORDS);
+    }
+
+    /** Returns what the column holds. It holds texts unless three quarters of the different values are something else. */
+    Contents contents() {
+        if (counts.keySet().stream().allMatch(PLACEHOLDER.asMatchPredicate())) {
+            return Contents.NOTHING;
+        }
+        int numbers = count(ValueKind.INTEGER) + count(ValueKind.FRACTION);
+        if (4 * numbers >= 3 * distinct()) {
+            return Contents.NUMBERS;
+        }
+        return 4 * (numbers + codes + count(ValueKind.REFERENCE)) >= 3 * distinct() ? Contents.IDS : Contents.TEXTS;
+    }
+
+    private int count(ValueKind kind) {
+        return kinds.getOrDefault(kind, 0);
+    }
+
+    /** Returns how often a value occurs on average. */
+    double rowsPerValue() {
+        return (double) counted / Math.max(1, distinct());
+    }
+
+    /** Returns whether the values are phrases or sentences. */
+    boolean isProse() {
+        return meanWords() >= MIN_PROSE_WORDS;
     }
 
     /** Returns the mean number of words in the beginnings of the different values. */

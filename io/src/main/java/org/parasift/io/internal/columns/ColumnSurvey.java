@@ -18,7 +18,7 @@ import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
 
 /** The columns of a table, or the fields of JSON records, with statistics of their values. */
-public final class ColumnSurvey {
+final class ColumnSurvey {
     private static final int MAX_COLUMNS = 2000;
 
     /** Limits of the sample in which the header is sought. */
@@ -26,28 +26,50 @@ public final class ColumnSurvey {
 
     private static final int SAMPLE_CHARS = 1 << 21;
 
+    /** The number of rows in which cells are compared with each other. */
+    private static final int COMPARED_ROWS = 20;
+
+    /** The number of columns that a note names. */
+    private static final int NAMED_COLUMNS = 5;
+
     private final Map<String, ColumnProfile> columns = new LinkedHashMap<>();
+    private final List<Map<String, String>> firstRows = new ArrayList<>();
     private boolean hasHeader = true;
     private char separator;
     private long rows;
 
     private ColumnSurvey() {}
 
-    /** Reads a whole file, which may be sorted by its labels. There are no columns if it is neither a table nor plain JSON. */
-    public static ColumnSurvey of(TableSource source) {
-        Map<Field, String> labelled = Map.of(Field.TEXT, Field.TEXT.usual(), Field.LABEL, Field.LABEL.usual());
-        ColumnSurvey survey = new ColumnSurvey();
-        boolean isTable = source.read(labelled, reader -> {
-                    reader.readMembers(survey::add);
-                    return reader.header().isPresent();
-                })
-                .orElse(true);
-        return isTable ? ofTable(source, Long.MAX_VALUE) : survey;
+    /**
+     * Reads a whole file, which may be sorted by its labels. There are no columns if it is neither a table nor plain JSON.
+     *
+     * @param requested the columns by which the header is found, if the file has them
+     */
+    static ColumnSurvey of(TableSource source, Map<Field, String> requested) {
+        return read(source, requested, Long.MAX_VALUE).orElseGet(() -> ofTable(source, Long.MAX_VALUE));
     }
 
-    /** Reads only the first rows of a table. */
-    public static ColumnSurvey ofFirstRows(TableSource source) {
+    /** Reads only the first rows. There are no columns if the file lacks a requested one. */
+    static ColumnSurvey ofFirstRows(TableSource source, Map<Field, String> requested) {
+        return read(source.head(), requested, SAMPLE_ROWS).orElseGet(ColumnSurvey::new);
+    }
+
+    /** Reads only the first rows of a table with unknown columns. */
+    static ColumnSurvey ofFirstRows(TableSource source) {
         return ofTable(source, SAMPLE_ROWS);
+    }
+
+    private static Optional<ColumnSurvey> read(TableSource source, Map<Field, String> requested, long limit) {
+        ColumnSurvey survey = new ColumnSurvey();
+        Optional<ColumnSurvey> whole = source.read(requested, reader -> {
+            reader.readMembers(record -> {
+                if (survey.rows < limit) {
+                    survey.add(record);
+                }
+            });
+            return survey.addRows(reader, limit);
+        });
+        return survey.rows > 0 ? Optional.of(survey) : whole; // the start of a stream may end anywhere
     }
 
     private static ColumnSurvey ofTable(TableSource source, long limit) {
@@ -100,16 +122,23 @@ public final class ColumnSurvey {
         }
         hasHeader = !reader.header().get().isAbsent();
         separator = reader.header().get().separator();
+        List<String> header = List.of();
+        List<String> names = List.of();
         for (DataRecord record = next(reader); record != null && rows < limit; record = next(reader)) {
             if (record.wrong().isEmpty()) {
-                add(values(reader.row().orElseThrow()));
+                TableRow row = reader.row().orElseThrow();
+                if (!header.equals(row.header().names())) {
+                    header = row.header().names();
+                    names = selectors(header);
+                }
+                add(values(names, row));
             }
         }
         return this;
     }
 
     /** Ends at the place from which a file cannot be read, because the rows before it still show the columns. */
-    private static @Nullable DataRecord next(DataReader reader) throws IOException {
+    static @Nullable DataRecord next(DataReader reader) throws IOException {
         try {
             return reader.next();
         } catch (MalformedDataException e) {
@@ -118,20 +147,29 @@ public final class ColumnSurvey {
     }
 
     /** A column whose name is blank or repeated is selected by its position. */
-    private static Map<String, String> values(TableRow row) {
-        List<String> names = row.header().names().stream().map(String::strip).toList();
+    private static List<String> selectors(List<String> header) {
+        List<String> names = header.stream().map(String::strip).toList();
         Map<String, Long> uses = names.stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        List<String> selectors = new ArrayList<>();
+        for (String name : names) {
+            boolean selects = !name.isEmpty() && uses.getOrDefault(name, 0L) == 1;
+            selectors.add(selects ? name : Integer.toString(selectors.size() + 1));
+        }
+        return selectors;
+    }
+
+    private static Map<String, String> values(List<String> names, TableRow row) {
         Map<String, String> values = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
-            String name = names.get(i);
-            boolean selects = !name.isEmpty() && uses.getOrDefault(name, 0L) == 1;
-            values.put(selects ? name : Integer.toString(i + 1), row.cell(i));
+            values.put(names.get(i), row.cell(i));
         }
         return values;
     }
 
     private void add(Map<String, String> row) {
-        rows++;
+        if (rows++ < COMPARED_ROWS) {
+            firstRows.add(row);
+        }
         row.forEach((name, value) -> {
             if (columns.size() < MAX_COLUMNS || columns.containsKey(name)) {
                 columns.computeIfAbsent(name, ColumnProfile::new).add(value);
@@ -140,34 +178,70 @@ public final class ColumnSurvey {
     }
 
     /** Returns the columns in the order of the file. */
-    public List<ColumnProfile> columns() {
+    List<ColumnProfile> columns() {
         return List.copyOf(columns.values());
     }
 
     /** Returns the column with exactly this name, or else the only one that differs in case and punctuation. */
-    public Optional<ColumnProfile> column(String name) {
+    Optional<ColumnProfile> column(String name) {
         List<ColumnProfile> alike = columns.values().stream()
                 .filter(column -> FieldNames.plain(column.name()).equals(FieldNames.plain(name)))
                 .toList();
         return alike.size() == 1 ? Optional.of(alike.get(0)) : Optional.ofNullable(columns.get(name));
     }
 
+    /** Returns the column in which the readers find a field, if it is requested and its name is not ambiguous. */
+    Optional<ColumnProfile> find(Field field, Map<Field, String> requested) {
+        List<String> names = List.copyOf(columns.keySet());
+        try {
+            return Optional.ofNullable(new FieldNames(requested).find(names).get(field))
+                    .map(index -> columns.get(names.get(index)));
+        } catch (MalformedDataException ambiguous) {
+            return Optional.empty();
+        }
+    }
+
+    long rows() {
+        return rows;
+    }
+
+    /** Returns whether the cells of one column are mostly excerpts from those of another. */
+    boolean isPartOf(ColumnProfile part, ColumnProfile whole) {
+        long excerpts = firstRows.stream()
+                .filter(row -> {
+                    String excerpt = row.getOrDefault(part.name(), "").strip();
+                    return !excerpt.isEmpty()
+                            && row.getOrDefault(whole.name(), "").contains(excerpt);
+                })
+                .count();
+        return 4 * excerpts >= 3L * firstRows.size();
+    }
+
+    /** Lists some columns as alternatives in a message. */
+    static String names(List<ColumnProfile> columns) {
+        int more = columns.size() - NAMED_COLUMNS;
+        return columns.stream()
+                .limit(NAMED_COLUMNS)
+                .map(column -> MalformedDataException.quote(column.name()))
+                .collect(Collectors.joining(" or ", "", more > 0 ? " or " + more + " more" : ""));
+    }
+
     /** Returns false if the columns have only numbers. */
-    public boolean hasHeader() {
+    boolean hasHeader() {
         return hasHeader;
     }
 
-    public boolean isTabSeparated() {
+    boolean isTabSeparated() {
         return separator == '\t';
     }
 
     /** Returns the columns that can be the text, the most likely first. */
-    public List<ColumnProfile> textCandidates() {
+    List<ColumnProfile> textCandidates() {
         return ColumnCandidates.texts(columns(), rows);
     }
 
     /** Returns the columns that can be the label, the most likely first. */
-    public List<ColumnProfile> labelCandidates() {
+    List<ColumnProfile> labelCandidates() {
         return ColumnCandidates.labels(columns(), rows);
     }
 }

@@ -15,6 +15,7 @@ import org.parasift.train.io.DataRecord;
 import org.parasift.train.io.Decompression;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.LookAhead;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.RecordOptions;
 import org.parasift.train.io.TableReader;
@@ -32,6 +33,11 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
     /** The number of JSON records that are searched for a field. */
     private static final int SEARCHED = 1000;
 
+    /** The number of decompressed bytes that show what the columns hold. */
+    public static final int HEAD = 1 << 20;
+
+    private static final int SIGNATURE = 1 << 13;
+
     /** Opens the file, which may be compressed, at its start. */
     public interface Bytes {
         InputStream open() throws IOException;
@@ -40,6 +46,27 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
     /** Takes a result from an open reader. */
     interface Reading<T> {
         T from(DataReader reader) throws IOException;
+    }
+
+    /** Returns the first bytes of a text format as a file of their own. A workbook or Parquet file stays whole. */
+    TableSource head() {
+        return new TableSource(name, this::openHead, encoding, json, largest);
+    }
+
+    private InputStream openHead() throws IOException {
+        InputStream file = bytes.open();
+        try {
+            LookAhead in = new LookAhead(Decompression.open(file, name, Decompression.USUAL_RATIO), SIGNATURE, true);
+            return isBinary(in.head()) ? in : new FirstBytes(in, HEAD);
+        } catch (IOException | RuntimeException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Returns whether a file with this beginning can be read only as a whole. */
+    public static boolean isBinary(byte[] head) {
+        return DataReaders.beginsParquet(head) || DataReaders.beginsXlsx(head);
     }
 
     /** Returns whether the file has all of these columns. A default name includes its alternatives. */

@@ -24,6 +24,14 @@ enum ValueKind {
     private static final Pattern WRITTEN_DATE = Pattern.compile(
             "(?:\\p{L}{3,9},? )?(?:\\d\\d?\\.?[- ]\\p{L}{3,9}\\.?|\\p{L}{3,9}\\.? \\d\\d?),?[- ]\\d\\d[-+\\d:., A-Z]*+");
 
+    /** Matches {@code doc7}, {@code page_a} and {@code dQxWmbZe}, but no word of any script. */
+    private static final Pattern CODE = Pattern.compile("(?=.*[\\d_]|(?>.*?[a-z][A-Z]){3})[!-~]++");
+
+    /** Returns whether {@link #WORDS} are an id rather than a text. */
+    static boolean isCode(String value) {
+        return value.indexOf(' ') < 0 && CODE.matcher(value).matches();
+    }
+
     /** Classifies a value without surrounding whitespace. */
     static ValueKind of(String value) {
         if (WHOLE.matcher(value).matches()) {

@@ -1,6 +1,8 @@
 /**
- * Finds out what the columns of a table or the fields of JSON records hold. Start with {@link ColumnSurvey}, which
- * reads a {@link TableSource}; {@link ColumnCandidates} ranks its columns as texts and labels. Not public API.
+ * Chooses the columns of a table, or the fields of JSON records, by their names and values. Start with {@link
+ * ColumnChoice}, which leaves the text to {@link TextColumn}. {@link ColumnGuess} proposes columns for labelled data that
+ * lacks the requested ones. Both use a {@link ColumnSurvey} of a {@link TableSource}, whose columns {@link
+ * ColumnCandidates} ranks. Not public API.
  */
 @NullMarked
 package org.parasift.io.internal.columns;

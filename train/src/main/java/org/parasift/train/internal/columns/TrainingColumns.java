@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.io.Field;
 
@@ -50,5 +51,27 @@ public final class TrainingColumns {
                 Field.KIND, columns.kind(),
                 Field.SURE, columns.sure(),
                 Field.SITE, columns.site()));
+    }
+
+    /** Returns a copy of some options with other names for some columns. */
+    public static CorpusOptions replace(CorpusOptions options, Map<Field, String> changes) {
+        CsvColumns old = options.columns();
+        CsvColumns columns = new CsvColumns(
+                changes.getOrDefault(Field.ARTICLE, old.article()),
+                changes.getOrDefault(Field.PARAGRAPH, old.paragraph()),
+                changes.getOrDefault(Field.LABEL, old.label()),
+                changes.getOrDefault(Field.TEXT, old.text()),
+                changes.getOrDefault(Field.KIND, old.kind()),
+                changes.getOrDefault(Field.SURE, old.sure()),
+                changes.getOrDefault(Field.SITE, old.site()));
+        return new CorpusOptions(
+                columns,
+                options.encoding(),
+                options.lenient(),
+                options.strict(),
+                options.json(),
+                options.naIsLabel(),
+                options.largest(),
+                options.markup());
     }
 }

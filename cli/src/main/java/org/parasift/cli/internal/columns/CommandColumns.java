@@ -1,0 +1,94 @@
+package org.parasift.cli.internal.columns;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.ShellWords;
+import org.parasift.io.internal.columns.ColumnChoice;
+import org.parasift.io.internal.columns.ColumnRequest;
+import org.parasift.io.internal.columns.SharedChoice;
+import org.parasift.io.internal.columns.TableSource;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.io.Charsets;
+import org.parasift.train.io.Field;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Requests the columns that a command's options and its model name, and reports the {@link ColumnChoice}. */
+public final class CommandColumns {
+    private final ColumnRequest request;
+
+    /** Whether the model's training data was read as windows-1252, and the command names no charset. */
+    private final boolean western;
+
+    /** Combines the {@code requested} columns with those in a manifest, which is empty if there is no model. */
+    public CommandColumns(Map<String, String> manifest, CommandSpec command, Map<Field, String> requested) {
+        Set<Field> given = requested.keySet().stream()
+                .filter(field -> isGiven(command, optionName(field)))
+                .collect(Collectors.toSet());
+        this.request = new ColumnRequest(requested, given, TrainingColumns.in(manifest));
+        this.western = Charsets.WINDOWS_1252.name().equals(manifest.get(TrainingColumns.ENCODING))
+                && !isGiven(command, "--encoding");
+    }
+
+    private static boolean isGiven(CommandSpec command, String option) {
+        return command.commandLine() != null
+                && command.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** Returns whether a table may begin with a record instead of a header. */
+    public boolean isNumbered() {
+        return request.isNumbered();
+    }
+
+    /** Returns and reports the charset of the training run if all files seem to have it. Only one can be recognized. */
+    public Optional<Charset> encoding(List<TableSource> files, Console console) {
+        if (!western || files.isEmpty() || !files.stream().allMatch(TableSource::seemsWestern)) {
+            return Optional.empty();
+        }
+        console.complain(files.get(0).name()
+                + ": not UTF-8, read as windows-1252 like the model's training data (see --encoding)");
+        return Optional.of(Charsets.WINDOWS_1252);
+    }
+
+    /** Returns and reports the columns to read instead of the requested ones. They apply to all files. */
+    public Map<Field, String> select(List<TableSource> files, Console console) {
+        if (files.isEmpty()) {
+            return Map.of();
+        }
+        SharedChoice choice = SharedChoice.of(files, request);
+        if (!choice.recorded().isEmpty()) {
+            console.complain(files.get(0).name() + ": read like the model's training data, with "
+                    + ShellWords.line(options(choice.recorded())));
+        }
+        String label = request.sought().get(Field.LABEL);
+        if (label != null && !choice.recorded().containsKey(Field.LABEL)) {
+            console.complain(files.get(0).name() + ": the model was trained on the labels in column "
+                    + InputException.quote(label) + ", which this file lacks");
+        }
+        choice.notes().forEach(console::complain);
+        return choice.changes();
+    }
+
+    /** Returns the options that select some columns. */
+    static List<String> options(Map<Field, String> columns) {
+        return columns.entrySet().stream()
+                .flatMap(column -> option(column.getKey(), column.getValue()).stream())
+                .toList();
+    }
+
+    /** A separate word that starts with - or @ would be taken for an option or a file of arguments. */
+    static List<String> option(Field field, String name) {
+        return name.startsWith("-") || name.startsWith("@")
+                ? List.of(optionName(field) + "=" + name)
+                : List.of(optionName(field), name);
+    }
+
+    static String optionName(Field field) {
+        return "--" + field.usual() + "-column";
+    }
+}

@@ -1,0 +1,178 @@
+package org.parasift.io.internal.columns;
+
+import static org.parasift.train.io.MalformedDataException.quote;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.parasift.io.internal.columns.TextColumn.Claim;
+import org.parasift.train.io.Field;
+
+/**
+ * Chooses the columns of one file, for every command. The user's options come first, then the columns of a model's training
+ * run, then the default names and their alternatives. The values overrule all but the options.
+ *
+ * <p>Labelled data is examined to its end, because it may be sorted. Of other input, only the first rows are.
+ */
+public final class ColumnChoice {
+    private final TableSource file;
+    private final ColumnRequest request;
+    private final Map<Field, String> recorded;
+    private final Map<Field, String> changes = new EnumMap<>(Field.class);
+    private final List<String> notes = new ArrayList<>();
+    private boolean lacksTexts;
+
+    private ColumnChoice(TableSource file, ColumnRequest request) {
+        this.file = file;
+        this.request = request;
+        this.recorded = RecordedColumns.in(file, request);
+        changes.putAll(recorded);
+    }
+
+    /** Examines a file. If it is unreadable or lacks a column, nothing changes, and reading it reports why. */
+    public static ColumnChoice of(TableSource file, ColumnRequest request) {
+        ColumnChoice choice = new ColumnChoice(file, request);
+        choice.examine();
+        return choice;
+    }
+
+    private void examine() {
+        FirstRecords first = FirstRecords.of(file, columns());
+        if (first.isPlain() && !recorded.containsKey(Field.TEXT) && !request.asksForArticles()) {
+            return;
+        }
+        if (request.isLabelled() && !first.hasLabels() && !has(file, Field.LABEL)) {
+            return; // reading fails, and leads to a ColumnGuess
+        }
+        ColumnSurvey survey =
+                request.isLabelled() ? ColumnSurvey.of(file, columns()) : ColumnSurvey.ofFirstRows(file, columns());
+        Optional<ColumnProfile> named = survey.find(Field.TEXT, columns());
+        // Where a field is empty, the reader itself may find the page in another format.
+        if (named.isPresent() && (named.get().contents() == Contents.TEXTS || !first.hasTexts())) {
+            chooseText(survey, named.get());
+        }
+        named.flatMap(text -> survey.find(Field.LABEL, columns())).ifPresent(label -> checkLabel(survey, label));
+        if (request.asksForArticles()
+                && lacksParagraphNumbers()
+                && (survey.rows() == 1 ? first.isOneLine() : articlesRecur(survey))) {
+            changes.put(Field.PARAGRAPH, "");
+        }
+    }
+
+    private void chooseText(ColumnSurvey survey, ColumnProfile named) {
+        Claim claim = claimOf(named);
+        TextColumn text = new TextColumn(
+                survey,
+                named,
+                claim,
+                survey.find(Field.LABEL, columns()).stream().toList());
+        boolean namesArticles = claim == Claim.LOOSE
+                && request.given().contains(Field.ARTICLE)
+                && survey.column(column(Field.ARTICLE)).equals(Optional.of(named));
+        Optional<ColumnProfile> replacement =
+                text.replacement().or(() -> text.bestRival().filter(any -> namesArticles));
+        if (replacement.isPresent()) {
+            recorded.remove(Field.TEXT);
+            changes.put(Field.TEXT, replacement.get().name());
+            notes.add(namesArticles ? readFrom(replacement.get()) : text.noteOnReading(replacement.get()));
+            return;
+        }
+        lacksTexts = named.contents() == Contents.NOTHING;
+        if (request.isLabelled() && lacksTexts) {
+            return; // the error says so
+        }
+        if (recorded.containsKey(Field.TEXT)
+                && survey.find(Field.TEXT, request.columns()).equals(Optional.of(named))) {
+            // The default name finds it too, and still allows records that have the text in another field.
+            recorded.remove(Field.TEXT);
+            changes.remove(Field.TEXT);
+        } else if (request.isLabelled() && claim == Claim.LOOSE && isOnlySource(survey, named)) {
+            changes.put(Field.TEXT, named.name()); // so that a model records it
+            notes.add(readFrom(named));
+        }
+        text.noteOnKeeping(request.isLabelled()).ifPresent(notes::add);
+    }
+
+    private Claim claimOf(ColumnProfile text) {
+        if (request.given().contains(Field.TEXT)) {
+            return Claim.GIVEN;
+        }
+        return recorded.containsKey(Field.TEXT) || TextColumn.isDefault(text) ? Claim.EXACT : Claim.LOOSE;
+    }
+
+    /** Returns whether naming a column loses no record that has its text in another field. */
+    private static boolean isOnlySource(ColumnSurvey survey, ColumnProfile named) {
+        return TextColumn.hasTextName(named)
+                && named.kind() == ValueKind.WORDS
+                && (named.filled() == survey.rows() || survey.columns().size() == 2);
+    }
+
+    private static String readFrom(ColumnProfile text) {
+        return "the text is read from " + quote(text.name()) + " (see --text-column)";
+    }
+
+    /** Names the other candidates if the label was chosen by an alternative name, or its values do not recur. */
+    private void checkLabel(ColumnSurvey survey, ColumnProfile label) {
+        boolean isExact = survey.column(column(Field.LABEL)).isPresent();
+        if (request.given().contains(Field.LABEL) || label.distinct() < 2 || (isExact && label.rowsPerValue() > 1)) {
+            return;
+        }
+        List<ColumnProfile> others = new ArrayList<>(survey.labelCandidates());
+        others.remove(label);
+        others.removeIf(other -> ColumnCandidates.isMetadata(other) || TextColumn.hasTextName(other));
+        Stream.of(Field.TEXT, Field.ARTICLE, Field.PARAGRAPH, Field.SURE, Field.SITE)
+                .flatMap(field -> survey.column(column(field)).stream())
+                .forEach(others::remove);
+        if (!others.isEmpty()) {
+            notes.add("the label could also be in " + ColumnSurvey.names(others) + " (see --label-column)");
+        }
+    }
+
+    private boolean lacksParagraphNumbers() {
+        return has(file.head(), Field.ARTICLE) && !has(file.head(), Field.PARAGRAPH);
+    }
+
+    private boolean has(TableSource source, Field field) {
+        return source.has(Map.of(Field.TEXT, column(Field.TEXT), field, column(field)));
+    }
+
+    /** Rows that each have another name are whole texts. */
+    private boolean articlesRecur(ColumnSurvey survey) {
+        return survey.find(Field.ARTICLE, columns())
+                .filter(article -> article.filled() > 0)
+                .filter(article -> article.rowsPerValue() > 1 || article.filled() < survey.rows())
+                .isPresent();
+    }
+
+    private Map<Field, String> columns() {
+        return request.with(changes);
+    }
+
+    private String column(Field field) {
+        return columns().getOrDefault(field, field.usual());
+    }
+
+    /** Returns the columns to read instead of the requested ones. */
+    public Map<Field, String> changes() {
+        return Collections.unmodifiableMap(changes);
+    }
+
+    /** Returns those of the {@link #changes} that follow the model's training run. */
+    public Map<Field, String> recorded() {
+        return Collections.unmodifiableMap(recorded);
+    }
+
+    /** Returns what to tell the user about the other changes, and about columns that may be wrong. */
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Returns whether the text column is empty and has no substitute, so that it does not matter which one is read. */
+    public boolean lacksTexts() {
+        return lacksTexts;
+    }
+}

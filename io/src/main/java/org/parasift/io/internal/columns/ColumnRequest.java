@@ -1,0 +1,55 @@
+package org.parasift.io.internal.columns;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
+
+/**
+ * What is known about the columns of a file before it is opened.
+ *
+ * @param columns the name of each field that is read; a default name includes its alternatives
+ * @param given the fields whose names the user gave, which are never replaced
+ * @param recorded the columns of a model's training run
+ */
+public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Field, String> recorded) {
+    /** Copies the collections. */
+    public ColumnRequest {
+        columns = Map.copyOf(columns);
+        given = Set.copyOf(given);
+        recorded = Map.copyOf(recorded);
+    }
+
+    /** Returns the recorded columns that are read and that the user did not name, in the order of the fields. */
+    public Map<Field, String> sought() {
+        Map<Field, String> sought = new EnumMap<>(Field.class);
+        sought.putAll(recorded);
+        sought.keySet().removeIf(field -> !columns.containsKey(field) || given.contains(field));
+        return sought;
+    }
+
+    /** Returns whether the text column is, or was in training, given as a number, so that there may be no header. */
+    public boolean isNumbered() {
+        return new FieldNames(with(sought())).isNumbered();
+    }
+
+    boolean isLabelled() {
+        return columns.containsKey(Field.LABEL);
+    }
+
+    /** Returns whether the user named the column of articles, and nothing says how their paragraphs are numbered. */
+    boolean asksForArticles() {
+        return given.contains(Field.ARTICLE)
+                && !given.contains(Field.PARAGRAPH)
+                && columns.containsKey(Field.PARAGRAPH)
+                && !columns.getOrDefault(Field.ARTICLE, "").isEmpty();
+    }
+
+    /** Returns the requested columns with some of them replaced. */
+    Map<Field, String> with(Map<Field, String> changes) {
+        Map<Field, String> all = new EnumMap<>(columns);
+        all.putAll(changes);
+        return all;
+    }
+}

@@ -1,0 +1,47 @@
+package org.parasift.io.internal.columns;
+
+import java.io.IOException;
+import java.util.Map;
+import org.parasift.train.io.DataReader;
+import org.parasift.train.io.DataRecord;
+import org.parasift.train.io.Field;
+
+/**
+ * What a reader finds in the first records of a file when it goes by names alone. Most files need no closer look.
+ *
+ * @param hasTexts whether the records have texts of several words
+ * @param hasLabels whether any has a label
+ * @param isPlain whether the first record has one, the names are exact, and any labels recur
+ * @param isOneLine whether the first text has no line break
+ */
+record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain, boolean isOneLine) {
+    private static final int RECORDS = 50;
+    private static final FirstRecords UNREADABLE = new FirstRecords(false, false, false, false);
+
+    static FirstRecords of(TableSource file, Map<Field, String> columns) {
+        boolean labelled = columns.containsKey(Field.LABEL);
+        return (labelled ? file : file.head())
+                .read(columns, reader -> read(reader, labelled))
+                .orElse(UNREADABLE);
+    }
+
+    private static FirstRecords read(DataReader reader, boolean labelled) throws IOException {
+        ColumnProfile texts = new ColumnProfile("");
+        ColumnProfile labels = new ColumnProfile("");
+        boolean isOneLine = false;
+        for (int i = 0; i < RECORDS; i++) {
+            DataRecord record = ColumnSurvey.next(reader);
+            if (record == null) {
+                break;
+            }
+            texts.add(record.text(Field.TEXT));
+            labels.add(record.text(Field.LABEL));
+            isOneLine |= i == 0 && !record.text(Field.TEXT).strip().contains("\n");
+            boolean allFilled = texts.filled() == i + 1;
+            if (allFilled && texts.isProse() && (!labelled || labels.isCategorical())) {
+                return new FirstRecords(true, labelled, reader.notices().lines().isEmpty(), isOneLine);
+            }
+        }
+        return new FirstRecords(texts.isProse(), labels.filled() > 0, false, isOneLine);
+    }
+}

@@ -1,0 +1,51 @@
+package org.parasift.io.internal.columns;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.parasift.train.io.LookAhead;
+
+/** Holds the start of a stream for examination. It waits for the first record, and takes only what has arrived after it. */
+public final class StreamStart {
+    /** The first bytes of gzip, zstd and xz, whose records cannot be seen. */
+    private static final Pattern COMPRESSED = Pattern.compile("\u001F\u008B|\\(\u00B5/\u00FD|\u00FD7zXZ");
+
+    private static final Pattern JSON = Pattern.compile("(?:\u00EF\u00BB\u00BF)?\\s*+[\\[{]");
+
+    private StreamStart() {}
+
+    /**
+     * Returns the whole stream, with its start as the {@linkplain LookAhead#head head}.
+     *
+     * @param mayHaveHeader false if the first line is known to be a record
+     */
+    public static LookAhead of(InputStream in, boolean mayHaveHeader) {
+        return new LookAhead(in, TableSource.HEAD, head -> isWaiting(in) && hasRecord(head, mayHaveHeader));
+    }
+
+    private static boolean isWaiting(InputStream in) {
+        try {
+            return in.available() == 0;
+        } catch (IOException e) {
+            return true; // the next read reports it
+        }
+    }
+
+    private static boolean hasRecord(byte[] head, boolean mayHaveHeader) {
+        if (TableSource.isBinary(head)) {
+            return false;
+        }
+        String start = new String(head, StandardCharsets.ISO_8859_1);
+        int lineEnd = start.indexOf('\n');
+        if (!mayHaveHeader || JSON.matcher(start).lookingAt()) {
+            return lineEnd >= 0 || start.stripTrailing().endsWith("}") || isOpaque(start);
+        }
+        return start.indexOf('\n', lineEnd + 1) >= 0 || isOpaque(start);
+    }
+
+    /** Returns whether line feeds do not show where records end, as in compressed data and UTF-16. */
+    private static boolean isOpaque(String start) {
+        return COMPRESSED.matcher(start).lookingAt() || start.indexOf(0) >= 0 || start.endsWith("\r");
+    }
+}
