@@ -89,11 +89,14 @@ final class ColumnNumbers {
         int text = FieldNames.number(fields.name(fields.leading())) - 1;
         int label = fields.isWanted(Field.LABEL) ? FieldNames.number(fields.name(Field.LABEL)) - 1 : -1;
         List<String> labels = values(below, label);
-        if (cell(first, text).isEmpty()
-                || labels.contains(cell(first, label))
-                || !first.stream()
-                        .allMatch(cell -> cell.isEmpty() || NAME.matcher(cell).matches())) {
+        if (cell(first, text).isEmpty() || labels.contains(cell(first, label))) {
             return false;
+        }
+        if (!first.stream()
+                .allMatch(cell -> cell.isEmpty() || NAME.matcher(cell).matches())) {
+            // A description of any length stands out by its label column alone.
+            int words = words(cell(first, label));
+            return mostly(labels, value -> Collections.frequency(labels, value) > 1 && 2 * words(value) < words);
         }
         int length = cell(first, text).length();
         return Field.LABEL.others().contains(Field.plain(cell(first, label)))
@@ -102,6 +105,10 @@ final class ColumnNumbers {
                 || IntStream.range(0, first.size())
                         .anyMatch(i ->
                                 !first.get(i).isEmpty() && mostly(values(below, i), NUMBER_OR_URL.asMatchPredicate()));
+    }
+
+    private static int words(String value) {
+        return value.split("\\s+", -1).length;
     }
 
     private static boolean mostly(List<String> values, Predicate<String> test) {

@@ -6,6 +6,9 @@ import java.util.Optional;
 /** Finds the header of a table whose column names are unknown, by comparing a row with the values below it. */
 final class HeaderRow {
     private static final int MAX_NAME_WORDS = 3;
+    private static final int MAX_DESCRIPTION_WORDS = 12;
+    private static final int MIN_ROWS_PER_ANSWER = 3;
+    private static final int MIN_ROWS_PER_RARE_VALUE = 25;
 
     private HeaderRow() {}
 
@@ -53,13 +56,24 @@ final class HeaderRow {
         if (column.kind() != ValueKind.WORDS || ColumnCandidates.isTypicalName(cell)) {
             return 2;
         }
-        if (column.isCategorical()) {
-            return 1;
-        }
         long words = ColumnProfile.words(cell);
+        if (column.isCategorical()) {
+            int unlikeValues = words > 2 * column.meanWords() ? 2 : 0;
+            return isClosed(column) ? 2 + unlikeValues : 1;
+        }
         if (words > MAX_NAME_WORDS) {
-            return cell.endsWith("?") ? 0 : -1; // a survey names its columns by its questions
+            if (cell.endsWith("?") || cell.endsWith(":")) {
+                return 0; // a survey names its columns by its questions
+            }
+            return cell.endsWith(".") || cell.endsWith("!") || words > MAX_DESCRIPTION_WORDS ? -2 : -1;
         }
         return 2 * words <= column.meanWords() ? 1 : 0;
+    }
+
+    /** Returns whether values recur so often that a row is unlikely to have one of its own. */
+    private static boolean isClosed(ColumnProfile column) {
+        long rare =
+                column.values().stream().filter(value -> value.getValue() == 1).count();
+        return column.rowsPerValue() >= MIN_ROWS_PER_ANSWER && MIN_ROWS_PER_RARE_VALUE * rare <= column.filled();
     }
 }

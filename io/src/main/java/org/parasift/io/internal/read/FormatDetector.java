@@ -203,7 +203,8 @@ final class FormatDetector {
     /** Detects a table whose first line names a text column, and refuses anything else that looks like a table. */
     private static Optional<Format> table(String start, ReadOptions options) {
         Optional<Format> known = knownTable(start, options);
-        if (known.isEmpty() && headers(start).stream().anyMatch(header -> !isProse(header) && !isSalutation(header))) {
+        if (known.isEmpty()
+                && headers(start, options).stream().anyMatch(header -> !isProse(header) && !isSalutation(header))) {
             throw new MalformedDataException(0, "a file that may be a table", "a text; see --from csv and --from text");
         }
         return known;
@@ -221,7 +222,7 @@ final class FormatDetector {
 
     /** Detects the kind of table that begins here. Below other lines, a header must name two known columns. */
     private static Optional<Format> knownHeader(String start, ReadOptions options, boolean below) {
-        for (List<String> header : headers(start)) {
+        for (List<String> header : headers(start, options)) {
             List<String> plain = header.stream().map(FormatDetector::plain).toList();
             boolean text =
                     plain.contains(plain(options.text())) || plain.stream().anyMatch(TEXT_COLUMNS::contains);
@@ -244,7 +245,7 @@ final class FormatDetector {
     }
 
     /** Returns the column names in the first line, for each separator that makes it a header and the next line a row. */
-    private static List<List<String>> headers(String start) {
+    private static List<List<String>> headers(String start, ReadOptions options) {
         List<String> lines = start.lines()
                 .filter(line ->
                         !line.isBlank() && !line.toLowerCase(Locale.ROOT).startsWith("sep="))
@@ -263,9 +264,11 @@ final class FormatDetector {
                         || (!isProse(columns)
                                 && columns.stream().map(FormatDetector::plain).anyMatch(TEXT_COLUMNS::contains)
                                 && columns.stream().allMatch(column -> column.length() <= MAX_NAME_LENGTH));
+                boolean hasLongName = options.text().contains(" ")
+                        && columns.stream().map(FormatDetector::plain).anyMatch(plain(options.text())::equals);
                 // A quoted text may continue on the next line.
                 boolean open = lines.get(1).chars().filter(c -> c == '"').count() % 2 == 1;
-                if (names && (values >= columns.size() || (open && !isProse(columns)))) {
+                if ((names || hasLongName) && (values >= columns.size() || (open && !isProse(columns)))) {
                     headers.add(columns);
                 }
             }
