@@ -119,7 +119,7 @@ class FileProblemsTest {
                         return super.read(into, from, length);
                     }
                 },
-                LinearModel.addOption(root, "classify", "-", in));
+                LinearModel.addOption(root, "classify", "--from", "text", "-", in));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("b.txt: no such file", "3 records read, 1 failed");
         assertThat(run.lines()[1]).startsWith("-,0,");

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.ReadingOptions;
@@ -19,6 +18,7 @@ import org.parasift.cli.internal.columns.ReadingPlan;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusOptions;
@@ -44,9 +44,6 @@ public final class DataOptions extends ReadingOptions {
     public static final String DATA =
             "Labelled data: a table, JSON, a fastText file, a Label Studio export, a folder with"
                     + " labels.csv or one subfolder per label, or - for standard input.";
-
-    private static final Set<Format> LABELLED =
-            Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
 
     @Option(
             names = "--kind-column",
@@ -179,7 +176,7 @@ public final class DataOptions extends ReadingOptions {
         RecordOptions how = readOptions().ofRecords(name, false);
         if (how.fields().isNumbered()
                 || !Files.isRegularFile(data)
-                || Format.of(name).filter(LABELLED::contains).isPresent()) {
+                || Format.of(name).filter(TableSource.FORMATS::contains).isPresent()) {
             return Optional.empty();
         }
         try (InputStream file = Files.newInputStream(data);
@@ -195,7 +192,7 @@ public final class DataOptions extends ReadingOptions {
 
     private CorpusOptions options(Path data) {
         Optional<Format> format = from();
-        if (format.isPresent() && !LABELLED.contains(format.get())) {
+        if (format.isPresent() && !TableSource.FORMATS.contains(format.get())) {
             String expected = "csv, tsv, jsonl, xlsx or parquet; omit --from for fastText";
             throw new InputException(data.toString(), 0, "--from " + format.get(), expected);
         }

@@ -18,9 +18,6 @@ import org.parasift.train.io.Notices;
 
 /** Lists the inputs of a command whose columns can be examined before they are read. */
 public final class InputTables {
-    private static final Set<Format> WITH_COLUMNS =
-            Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
-
     private static final Set<Format> WITHOUT_COLUMNS =
             Set.of(Format.HTML, Format.XML, Format.MHTML, Format.DOCX, Format.WARC);
 
@@ -31,7 +28,7 @@ public final class InputTables {
 
     /** Returns whether a format is unknown or has columns. */
     public static boolean mayHaveColumns(Optional<Format> format) {
-        return format.map(WITH_COLUMNS::contains).orElse(true);
+        return format.map(TableSource.FORMATS::contains).orElse(true);
     }
 
     /** Returns whether a file has paragraph rows, or a pipe may have. */

@@ -41,6 +41,9 @@ public final class ColumnChoice {
     }
 
     private void examine() {
+        if (!request.isLabelled() && !file.hasRecords(column(Field.TEXT))) {
+            return;
+        }
         FirstRecords first = FirstRecords.of(file, columns());
         if (first.isPlain() && !recorded.containsKey(Field.TEXT) && !request.asksForArticles()) {
             return;
@@ -78,7 +81,10 @@ public final class ColumnChoice {
         if (replacement.isPresent()) {
             recorded.remove(Field.TEXT);
             changes.put(Field.TEXT, replacement.get().name());
-            notes.add(namesArticles ? readFrom(replacement.get()) : text.noteOnReading(replacement.get()));
+            notes.add(
+                    namesArticles
+                            ? readFrom(replacement.get())
+                            : text.noteOnReading(replacement.get(), request.isLabelled()));
             return;
         }
         lacksTexts = named.contents() == Contents.NOTHING;
@@ -86,7 +92,8 @@ public final class ColumnChoice {
             return; // the error says so
         }
         if (recorded.containsKey(Field.TEXT)
-                && survey.find(Field.TEXT, request.columns()).equals(Optional.of(named))) {
+                && survey.find(Field.TEXT, request.columns()).equals(Optional.of(named))
+                && file.hasRecords(Field.TEXT.usual())) {
             // The default name finds it too, and still allows records that have the text in another field.
             recorded.remove(Field.TEXT);
             changes.remove(Field.TEXT);

@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.train.io.DataReader;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.DataRecord;
@@ -30,6 +33,9 @@ import org.parasift.train.io.TableReader;
  * @param largest the maximum size of a record in bytes
  */
 public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, Optional<Boolean> json, long largest) {
+    /** The formats that have columns. */
+    public static final Set<Format> FORMATS = Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
+
     /** The number of JSON records that are searched for a field. */
     private static final int SEARCHED = 1000;
 
@@ -67,6 +73,18 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
     /** Returns whether a file with this beginning can be read only as a whole. */
     public static boolean isBinary(byte[] head) {
         return DataReaders.beginsParquet(head) || DataReaders.beginsXlsx(head);
+    }
+
+    /** Returns whether a command that also accepts plain text and pages reads the file as records with this text column. */
+    boolean hasRecords(String textColumn) {
+        if (json.isPresent()) {
+            return true;
+        }
+        try (InputStream file = bytes.open()) {
+            return FORMATS.contains(DocumentReaders.detect(file, name, ReadOptions.DEFAULT.withText(textColumn)));
+        } catch (MalformedDataException | IOException e) {
+            return false;
+        }
     }
 
     /** Returns whether the file has all of these columns. A default name includes its alternatives. */

@@ -131,13 +131,14 @@ final class TextColumn {
         return names.contains(FieldNames.plain(column.name()));
     }
 
-    /** Explains why another column is read. */
-    String noteOnReading(ColumnProfile replacement) {
+    /** Explains why another column is read, and names those that fit as well as that one. */
+    String noteOnReading(ColumnProfile replacement, boolean labelled) {
         String reason = named.contents() != Contents.TEXTS
                 ? named.contents().phrase()
                 : named.isProse() ? "repeats its values" : "has only a word or two per row";
         List<ColumnProfile> others = rivals.stream()
                 .filter(rival -> !rival.equals(replacement) && !isDefault(replacement))
+                .filter(rival -> labelled || isStory(rival) || !hasTextName(replacement))
                 .toList();
         return "the text is read from " + quote(replacement.name()) + ", because " + quote(named.name()) + " " + reason
                 + (others.isEmpty() ? "" : "; it could also be in " + ColumnSurvey.names(others))

@@ -24,8 +24,9 @@ enum ValueKind {
     private static final Pattern WRITTEN_DATE = Pattern.compile(
             "(?:\\p{L}{3,9},? )?(?:\\d\\d?\\.?[- ]\\p{L}{3,9}\\.?|\\p{L}{3,9}\\.? \\d\\d?),?[- ]\\d\\d[-+\\d:., A-Z]*+");
 
-    /** Matches {@code doc7}, {@code page_a} and {@code dQxWmbZe}, but no word of any script. */
-    private static final Pattern CODE = Pattern.compile("(?=.*[\\d_]|(?>.*?[a-z][A-Z]){3})[!-~]++");
+    /** Matches {@code doc7}, {@code page_a}, {@code talks-resume-today}, {@code talks.txt} and {@code dQxWmbZe}. */
+    private static final Pattern CODE =
+            Pattern.compile("(?=.*[\\d_]|(?>.*?\\w-\\w){2}|.*\\w\\.[a-z]{2,4}$|(?>.*?[a-z][A-Z]){3})[!-~]++");
 
     /** Returns whether {@link #WORDS} are an id rather than a text. */
     static boolean isCode(String value) {

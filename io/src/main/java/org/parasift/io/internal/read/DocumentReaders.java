@@ -21,6 +21,12 @@ import org.parasift.train.io.TableReader;
 public final class DocumentReaders {
     private DocumentReaders() {}
 
+    /** Detects the format of a stream from its first bytes, which it consumes. */
+    public static Format detect(InputStream raw, String name, ReadOptions options) throws IOException {
+        InputStream content = Decompression.open(raw, name, options.largestRatio());
+        return FormatDetector.detect(new LookAhead(content, FormatDetector.HEAD, true).head(), name, options);
+    }
+
     /**
      * Decompresses a stream, detects its format and opens the matching reader.
      *

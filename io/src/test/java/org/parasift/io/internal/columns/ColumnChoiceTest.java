@@ -28,6 +28,7 @@ class ColumnChoiceTest {
             sentence,label            | TEXT,LABEL                   | sentence | read from 'sentence'
             title,body,label          | A short title ROW,TEXT,LABEL | body     | could also be in 'title'
             TITLE,label,STORY         | TEXT,LABEL,dQPARTxWm         | TITLE    | because 'STORY' holds ids
+            story,line,label          | a-new-WORD,TEXT,LABEL        | line     | because 'story' holds ids
             story,line,label          | PART,TEXT,LABEL              | line     | because 'story' holds numbers
             story,line,label          | PART,การเจรจากลับมาอีกครั้งROW,LABEL | line     | because 'story' holds numbers
             story,sentence,label      | docPART,WORD,LABEL           | sentence | because 'story' holds ids
@@ -92,6 +93,18 @@ class ColumnChoiceTest {
     void aFewEmptyCellsDoNotReplaceAColumn() {
         TableSource file = table("text,body\n,The first has no text", "TEXT,Some other words ROW", ROWS);
         assertChoice(file, new ColumnRequest(UNLABELLED, Set.of(), Map.of()), "-", "-");
+    }
+
+    @Test
+    void aTableInsideAnArticleIsNotExamined() {
+        TableSource page = source("a.md", "# Results\n\nstory|title\n1|Talks resume today\n");
+        assertChoice(page, new ColumnRequest(UNLABELLED, Set.of(), Map.of()), "-", "-");
+    }
+
+    @Test
+    void aTrainingColumnStillIdentifiesATableWithoutASuffix() {
+        ColumnRequest request = new ColumnRequest(UNLABELLED, Set.of(), Map.of(Field.TEXT, "sentence"));
+        assertChoice(source("standard input", "n,sentence\n1,Talks resume today\n"), request, "sentence", "-");
     }
 
     @Test
@@ -162,7 +175,7 @@ class ColumnChoiceTest {
                             .replace("ROW", Integer.toString(100 + i)))
                     .append('\n');
         }
-        return source("table", table.toString());
+        return source(header.isEmpty() ? "a.jsonl" : "a.csv", table.toString());
     }
 
     private static TableSource source(String name, String content) {
