@@ -1,6 +1,5 @@
 package org.parasift.train;
 
-import org.parasift.train.corpus.Example;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import org.parasift.classify.internal.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.multilabel.SparseWeights;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;

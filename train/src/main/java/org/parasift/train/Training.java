@@ -14,12 +14,12 @@ import org.parasift.features.VectorTable;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
-import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.columns.LabelledFile;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.Route;
 import org.parasift.train.internal.run.TrainingOptions;
@@ -74,11 +74,13 @@ public final class Training {
 
     /**
      * Prepares to train on a file or folder of labelled texts or articles, in any format that {@code parasift train} reads.
+     * The columns are found as that command finds them.
      *
      * @throws InputException if the data is invalid, or its columns are ambiguous
      */
     public static Training of(Path data) throws IOException {
-        return of(CorpusReader.readCsv(data, CsvColumns.USUAL));
+        LabelledFile<Corpus> file = LabelledFile.read(data);
+        return of(file.corpus()).readFrom(file);
     }
 
     /**
@@ -97,12 +99,20 @@ public final class Training {
 
     /** Prepares to train on a file whose label cells are JSON lists, or have {@code ;} between the labels. */
     public static Training ofMultiLabel(Path data) throws IOException {
-        return ofMultiLabel(MultiLabelCorpus.read(data));
+        LabelledFile<MultiLabelCorpus> file = LabelledFile.readMultiLabel(data);
+        return ofMultiLabel(file.corpus()).readFrom(file);
     }
 
     /** Prepares to train on multi-label data that has been read. */
     public static Training ofMultiLabel(MultiLabelCorpus corpus) {
         return new Training(corpus.texts(), corpus);
+    }
+
+    private Training readFrom(LabelledFile<?> file) {
+        options.columns = file.columns();
+        notes.clear(); // those of the file include those of its corpus
+        notes.addAll(file.notes());
+        return this;
     }
 
     /**

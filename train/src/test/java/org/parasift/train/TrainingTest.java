@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -95,8 +95,22 @@ class TrainingTest {
         training.options().progress = (what, done, of) -> steps.put(what, (double) done / of);
         training.run();
 
-        assertThat(steps.keySet()).anyMatch(step -> step.startsWith("trying 2 ")).last().isEqualTo("writing");
+        assertThat(steps.keySet())
+                .anyMatch(step -> step.startsWith("trying 2 "))
+                .last()
+                .isEqualTo("writing");
         assertThat(List.copyOf(steps.values())).isSorted();
+    }
+
+    @Test
+    void theColumnsOfAFileAreFoundAndRemembered() throws IOException {
+        String table = Files.readString(EXAMPLES.resolve("sections.csv")).replaceFirst("label,text", "desk,snippet");
+        TrainingResult result = Training.of(Files.writeString(folder.resolve("desks.csv"), table))
+                .run();
+
+        assertThat(result.classifier().classifyText(SPORT).label()).isEqualTo("sport");
+        assertThat(result.model().manifest()).containsEntry("data.column.label", "desk");
+        assertThat(result.warnings().get(0)).contains("'snippet'");
     }
 
     @Test

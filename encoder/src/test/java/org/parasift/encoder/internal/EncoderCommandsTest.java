@@ -3,8 +3,6 @@ package org.parasift.encoder.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.parasift.train.Training;
-import org.parasift.train.TrainingResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,6 +28,8 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.features.internal.encoder.EncoderReference;
 import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.train.Training;
+import org.parasift.train.TrainingResult;
 
 /** Trains on texts that share no word, so that only the encoder can tell their labels. */
 class EncoderCommandsTest {
