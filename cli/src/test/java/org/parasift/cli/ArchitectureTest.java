@@ -45,13 +45,11 @@ import org.parasift.classify.internal.unit.Pass;
 import org.parasift.cli.command.Verbs;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.Choice;
-import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
-import org.parasift.train.TribuoRun;
 
 /** The architecture rules that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -84,17 +82,9 @@ class ArchitectureTest {
         Verdict.class
     };
 
-    /** The only types of the package {@code train} that the options and the outcome of a run may use. */
+    /** The only types of the package {@code train} that the options and the details of a run may use. */
     private static final Class<?>[] TRAINING_VALUES = {
-        CalibrationMethod.class,
-        Choice.class,
-        FineTuneRun.Base.class,
-        ModelSelection.class,
-        MultiLabelRun.Result.class,
-        MultiLabelRun.Tried.class,
-        TrainRun.Progress.class,
-        TrainRun.Result.class,
-        TribuoRun.Result.class
+        CalibrationMethod.class, Choice.class, ModelSelection.class, MultiLabelRun.Tried.class, TrainRun.Progress.class
     };
 
     @ArchTest

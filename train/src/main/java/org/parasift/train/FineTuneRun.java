@@ -26,7 +26,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelAgreement;
@@ -124,17 +124,16 @@ public final class FineTuneRun {
             throw new IllegalArgumentException("fine-tuning requires the labels " + LABELS);
         }
         TrainingOutput.requireFile(settings.output());
-        Outcome.SingleLabel outcome =
-                outcome(new TuningData(corpus, CleaningLabels.STANDARD), settings, base, options, progress);
-        Result result =
-                new Result(outcome.save(settings.output()), ((Outcome.WithBase) outcome.comparison()).selection());
+        RunDetails.FineTuning run =
+                train(new TuningData(corpus, CleaningLabels.STANDARD), settings, base, options, progress);
+        Result result = new Result(TrainRun.save(run.outcome(), settings.output()), run.selection());
         int steps = corpus.plain() ? TableRun.STEPS : STEPS;
         progress.step("done", steps, steps);
         return result;
     }
 
     /** Trains and compares the candidates, without writing anything. */
-    static Outcome.SingleLabel outcome(
+    static RunDetails.FineTuning train(
             TuningData data, TrainRun.Settings settings, Base given, LabelOptions options, TrainRun.Progress progress) {
         Base base = new Base(CleaningLabels.STANDARD.named(given.model()), given.name(), given.development());
         if (data.corpus().plain()) {
@@ -144,7 +143,7 @@ public final class FineTuneRun {
         return new FineTuneRun(data, settings, base).run(progress);
     }
 
-    private Outcome.SingleLabel run(TrainRun.Progress progress) {
+    private RunDetails.FineTuning run(TrainRun.Progress progress) {
         progress.step("training from scratch", 2, STEPS);
         List<Fold> scratchFolds = new ArrayList<>();
         TrainedModel scratch = TrainRun.train(
@@ -168,8 +167,9 @@ public final class FineTuneRun {
                 .choice();
 
         progress.step("writing", 5, STEPS);
-        TrainedModel chosen = data.named(forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds))
-                .withChoice(choice);
+        TrainedModel chosen = data.named(
+                        forScratch.isPresent() ? scratch.withRemovals() : fineTuned(scratch, tunedFolds))
+                .withChoice(choice.map(Choice::lines).orElse(List.of()));
         for (Fold fold : forScratch.isPresent() ? scratchFolds : tunedFolds) {
             data.report(
                     fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold.predictions()), progress);
@@ -195,15 +195,14 @@ public final class FineTuneRun {
                         + ". Check the labels, or raise --drop-threshold."));
         ObjectNode metrics = metrics(chosen, scratch, selection);
         choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
-        Outcome.WithBase comparison = new Outcome.WithBase(
+        Function<List<Example>, Model> learner = forScratch.isPresent() ? settings.learner(corpus) : tuner::fit;
+        return new RunDetails.FineTuning(
+                chosen.warned(warnings).outcome(data.corpus(), settings.columns(), metrics, data.named(learner)),
                 data.labels().named(base.model()),
                 base.name(),
                 selection,
                 selection,
                 forScratch.isPresent() ? List.of() : leftOut);
-        Function<List<Example>, Model> learner = forScratch.isPresent() ? settings.learner(corpus) : tuner::fit;
-        return chosen.warned(warnings)
-                .outcome(data.corpus(), settings.columns(), metrics, comparison, data.named(learner));
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */

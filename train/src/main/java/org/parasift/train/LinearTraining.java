@@ -77,8 +77,7 @@ record LinearTraining(
         if (!options.dropLabels().isEmpty()) {
             model = model.withDropLabels(options.dropLabels());
         }
-        Evaluation withRemovals = evaluation.withDecisions(thresholds.predictions(), model.policy());
-        return new TrainedModel(split, withRemovals, thresholds.predictions(), model, warnings(tried.size()));
+        return new TrainedModel(split, evaluation, thresholds.predictions(), model, warnings(tried.size()));
     }
 
     /** Returns calibrated out-of-fold predictions, fold by fold. */

@@ -106,14 +106,18 @@ public final class MultiLabelRun {
             TrainRun.Progress progress)
             throws IOException {
         TrainingOutput.requireFile(output);
-        Result result = outcome(corpus, candidates, seed, progress).save(output);
-        int steps = candidates.size() * result.split().folds() + 1;
+        Trained run = train(corpus, candidates, seed, progress);
+        Outcome.MultiLabel outcome = run.outcome();
+        List<Path> files = outcome.save(output).all();
+        int steps = candidates.size() * outcome.split().folds() + 1;
         progress.step("done", steps, steps);
-        return result;
+        return new Result(outcome.classifier(), outcome.split(), run.tried(), run.chosen(), outcome.warnings(), files);
     }
 
+    record Trained(Outcome.MultiLabel outcome, List<Tried> tried, Tried chosen) {}
+
     /** Trains and scores the model, without writing anything. */
-    static Outcome.MultiLabel outcome(
+    static Trained train(
             MultiLabelCorpus corpus, List<Choice.Candidate> candidates, long seed, TrainRun.Progress progress) {
         requireLinear(candidates);
         Split split = split(corpus, seed);
@@ -135,12 +139,9 @@ public final class MultiLabelRun {
         }
         Objects.requireNonNull(best);
         progress.step("fitting on all rows", steps - 1, steps);
-        return new Outcome.MultiLabel(
-                classifier(fit(corpus, split, best, seed)),
-                split,
-                tried,
-                new Tried(best.candidate(), best.scores()),
-                warnings(corpus, best.scores()));
+        Outcome.MultiLabel outcome = new Outcome.MultiLabel(
+                classifier(fit(corpus, split, best, seed)), split, best.scores(), warnings(corpus, best.scores()));
+        return new Trained(outcome, tried, new Tried(best.candidate(), best.scores()));
     }
 
     /** Reads the model back from its bytes, so that the classifier is the one that a file would give. */

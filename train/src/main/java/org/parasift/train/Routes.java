@@ -10,8 +10,8 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.Route;
+import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.run.TrainingOptions;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelOptions;
@@ -19,22 +19,24 @@ import org.parasift.train.tribuo.CorpusDataSource;
 
 /** Runs each {@link Route}, by passing the options to the class that implements it. */
 record Routes(Corpus corpus, TrainingOptions options) {
-    static Outcome multiLabel(MultiLabelCorpus corpus, TrainingOptions options) {
-        return MultiLabelRun.outcome(corpus, Candidates.of(corpus, options), options.seed, options.progress);
+    static RunDetails multiLabel(MultiLabelCorpus corpus, TrainingOptions options) {
+        MultiLabelRun.Trained run =
+                MultiLabelRun.train(corpus, Candidates.of(corpus, options), options.seed, options.progress);
+        return new RunDetails.MultiLabel(run.outcome(), run.tried(), run.chosen());
     }
 
-    Outcome run(Route route) {
+    RunDetails run(Route route) {
         return switch (route.method()) {
             case FINE_TUNING -> fineTune(route.labels().orElseThrow());
-            case FROM_SCRATCH -> fromScratch().warned(route.adviceOnCleaning(corpus, options));
+            case FROM_SCRATCH -> fromScratch(route);
             case TRIBUO -> tribuo();
             case MULTI_LABEL -> throw new IllegalArgumentException("the data has one label per text");
         };
     }
 
-    private Outcome fineTune(CleaningLabels labels) {
-        FineTuneRun.Base given = options.base.get();
-        return FineTuneRun.outcome(
+    private RunDetails fineTune(CleaningLabels labels) {
+        TrainingOptions.Start given = options.base.get();
+        return FineTuneRun.train(
                 new TuningData(corpus, labels),
                 settings(),
                 new FineTuneRun.Base(labels.fitting(given.model()), given.name(), given.development()),
@@ -42,14 +44,23 @@ record Routes(Corpus corpus, TrainingOptions options) {
                 options.progress);
     }
 
-    private Outcome.SingleLabel fromScratch() {
+    private RunDetails fromScratch(Route route) {
         Candidates candidates = Candidates.of(corpus, options);
         Candidates.Selected selected = candidates.select(corpus, settings(), options.progress);
-        int tried = selected.choice().isPresent() ? candidates.all().size() : 0;
-        return TrainRun.outcome(corpus, settings(), selected, labelOptions(), new AfterChoice(options.progress, tried));
+        Optional<Choice> choice = selected.choice();
+        TrainRun.Settings best = settings().with(selected.best());
+        TrainRun.Progress progress = new AfterChoice(
+                options.progress, choice.isPresent() ? candidates.all().size() : 0);
+        TrainedModel trained = TrainRun.train(corpus, best, choice, labelOptions(), progress)
+                .withRemovals()
+                .warned(route.adviceOnCleaning(corpus, options).stream().toList());
+        return new RunDetails.FromScratch(
+                TrainRun.outcome(corpus, best, choice, trained),
+                choice,
+                TrainRun.onUnseenSites(corpus, best, labelOptions()));
     }
 
-    private Outcome tribuo() {
+    private RunDetails tribuo() {
         boolean hasEncoder = options.vectors.flatMap(VectorTable::encoder).isPresent();
         if (options.trainers.size() > 1 || options.recipes.size() > 1 || hasEncoder || !options.dropLabels.isEmpty()) {
             throw new IllegalStateException("a model in Tribuo's format allows only one trainer and one recipe,"
@@ -61,7 +72,7 @@ record Routes(Corpus corpus, TrainingOptions options) {
                         Recipes.withVectors(named.orElseGet(() -> CorpusDataSource.defaultRecipe(corpus)), table, true))
                 .or(() -> named);
         Choice.Candidate only = new Choice.Candidate(options.trainers.get(0), recipe, "");
-        return TribuoRun.outcome(corpus, settings().with(only), options.progress);
+        return new RunDetails.Tribuo(TribuoRun.outcome(corpus, settings().with(only), options.progress));
     }
 
     /** Articles of on-topic and spam get no label thresholds, because their model is for cleaning. */

@@ -23,6 +23,6 @@ public final class SingleLabelRun {
     public static TrainRun.Result run(Path data, Path output) throws IOException {
         TrainingOutput.requireFile(output);
         Training training = Training.of(CorpusReader.readCsv(data, CsvColumns.USUAL));
-        return ((Outcome.SingleLabel) training.run().outcome()).save(output);
+        return TrainRun.save((Outcome.SingleLabel) training.run().details().outcome(), output);
     }
 }

@@ -21,6 +21,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.SpamSample;
 
@@ -41,7 +42,7 @@ record TableRun(
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     static final int STEPS = 5;
 
-    Outcome.SingleLabel run(TrainRun.Progress progress) {
+    RunDetails.FineTuning run(TrainRun.Progress progress) {
         Split split = settings.split(corpus);
         progress.step("fine-tuning", 1, STEPS);
         FineTuner tuner = new FineTuner(base, settings.seed());
@@ -71,16 +72,16 @@ record TableRun(
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
         TrainedModel trained = data.named(TrainedModel.fineTuned(
                         thresholds.applyTo(tuned), baseName, corpus, settings.seed(), split, evaluation, ofTuned)
-                .withChoice(choice)
+                .withChoice(choice.map(Choice::lines).orElse(List.of()))
                 .warned(warnings));
         ObjectNode metrics = trained.metrics().put("scoresOf", ModelSelection.FINE_TUNED);
         ObjectNode candidates = metrics.putObject("selection");
         selection.writeTo(candidates);
         removals.addTo(candidates, "removed");
         choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
-        Outcome.WithBase comparison =
-                new Outcome.WithBase(data.labels().named(base), baseName, selection, removals, leftOut);
-        return trained.outcome(data.corpus(), settings.columns(), metrics, comparison, data.named(tuner::fitTexts));
+        Outcome.SingleLabel outcome =
+                trained.outcome(data.corpus(), settings.columns(), metrics, data.named(tuner::fitTexts));
+        return new RunDetails.FineTuning(outcome, data.labels().named(base), baseName, selection, removals, leftOut);
     }
 
     private ThresholdChoice crossValidate(

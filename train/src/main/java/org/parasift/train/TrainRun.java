@@ -190,40 +190,23 @@ public final class TrainRun {
             Corpus data, Settings settings, Optional<Choice> choice, LabelOptions options, Progress progress)
             throws IOException {
         TrainingOutput.requireFile(settings.output());
-        Outcome.SingleLabel outcome = outcome(data.trainable(), settings, choice, options, Optional.empty(), progress);
-        Result result = outcome.save(settings.output());
-        int steps = outcome.split().folds() + 3;
+        Corpus corpus = data.trainable();
+        TrainedModel trained = train(corpus, settings, choice, options, progress);
+        Result result = save(outcome(corpus, settings, choice, trained), settings.output());
+        int steps = trained.split().folds() + 3;
         progress.step("done", steps, steps);
         return result;
     }
 
-    /** Trains with the best of some candidates, and also scores it on unseen sites. */
-    static Outcome.SingleLabel outcome(
-            Corpus corpus, Settings settings, Candidates.Selected selected, LabelOptions options, Progress progress) {
-        Settings best = settings.with(selected.best());
-        return outcome(corpus, best, selected.choice(), options, onUnseenSites(corpus, best, options), progress);
-    }
-
-    private static Outcome.SingleLabel outcome(
-            Corpus corpus,
-            Settings settings,
-            Optional<Choice> choice,
-            LabelOptions options,
-            Optional<Scores> unseenSites,
-            Progress progress) {
+    /** Trains a model, and reports every step but the last. */
+    static TrainedModel train(
+            Corpus corpus, Settings settings, Optional<Choice> choice, LabelOptions options, Progress progress) {
         List<String> tried = choice.map(Choice::lines).orElse(List.of());
         TrainedModel trained = train(
                 corpus, settings, options, tried, progress, fold -> progress.fold(fold.model(), fold.predictions()));
         int steps = trained.split().folds() + 3;
         progress.step("writing", steps - 1, steps);
-        ObjectNode metrics = trained.metrics();
-        choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
-        return trained.outcome(
-                corpus,
-                settings.columns(),
-                metrics,
-                new Outcome.AmongSettings(choice, unseenSites),
-                settings.learner(corpus));
+        return trained;
     }
 
     static TrainedModel train(
@@ -276,5 +259,26 @@ public final class TrainRun {
     static List<Prediction> crossValidate(Corpus corpus, Settings settings, Split split, LabelOptions options) {
         return settings.training(corpus, split, new ExtractedRows(corpus.counted(), settings.recipeFor(corpus)))
                 .crossValidate(options);
+    }
+
+    static Outcome.SingleLabel outcome(
+            Corpus corpus, Settings settings, Optional<Choice> choice, TrainedModel trained) {
+        ObjectNode metrics = trained.metrics();
+        choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
+        return trained.outcome(corpus, settings.columns(), metrics, settings.learner(corpus));
+    }
+
+    static Result save(Outcome.SingleLabel outcome, Path file) throws IOException {
+        TrainingOutput files = outcome.save(file);
+        return new Result(
+                outcome.corpus(),
+                outcome.split(),
+                outcome.evaluation(),
+                outcome.predictions(),
+                outcome.model(),
+                outcome.warnings(),
+                files.model(),
+                files.manifest(),
+                files.metrics());
     }
 }

@@ -81,22 +81,24 @@ record TrainedModel(
     }
 
     /** Returns a copy whose manifest lists the settings that were compared for a model from scratch. */
-    TrainedModel withChoice(Optional<Choice> choice) {
+    TrainedModel withChoice(List<String> tried) {
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        choice.ifPresent(made -> manifest.putAll(TrainingManifest.ofChoice(made.lines())));
+        manifest.putAll(TrainingManifest.ofChoice(tried));
         return new TrainedModel(split, evaluation, predictions, model.withManifest(manifest), warnings);
+    }
+
+    /** Returns a copy whose evaluation also scores what cleaning removes. */
+    TrainedModel withRemovals() {
+        return new TrainedModel(
+                split, evaluation.withDecisions(predictions, model.policy()), predictions, model, warnings);
     }
 
     /** Completes the run with the columns of its data, and with the warnings about its scores. */
     Outcome.SingleLabel outcome(
-            Corpus corpus,
-            CsvColumns columns,
-            ObjectNode metrics,
-            Outcome.Comparison comparison,
-            Function<List<Example>, Model> learner) {
+            Corpus corpus, CsvColumns columns, ObjectNode metrics, Function<List<Example>, Model> learner) {
         Model complete = model.withManifest(TrainingColumns.addTo(model.manifest(), columns));
         return new Outcome.SingleLabel(
-                corpus, split, evaluation, predictions, complete, checked().warnings(), metrics, comparison, learner);
+                corpus, split, evaluation, predictions, complete, checked().warnings(), metrics, learner);
     }
 
     /** Returns the scores and folds, as the metrics file has them. */

@@ -20,8 +20,8 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.LabelledFile;
-import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.Route;
+import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.run.TrainingOptions;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.tribuo.Trainer;
@@ -127,7 +127,8 @@ public final class Training {
 
     /** Fine-tunes this model instead of the built-in one. It must be derived from that, or have boosted trees for news. */
     public Training startFrom(Model model) {
-        FineTuneRun.Base base = new FineTuneRun.Base(Objects.requireNonNull(model, "model"), "starting", List.of());
+        TrainingOptions.Start base =
+                new TrainingOptions.Start(Objects.requireNonNull(model, "model"), "starting", List.of());
         options.base = () -> base;
         options.fineTuningOption = Optional.of("startFrom");
         return this;
@@ -201,9 +202,9 @@ public final class Training {
             encoder.fit(corpus.counted().stream().map(Example::text).toList(), (done, total) -> {});
             options.vectors = Optional.of(VectorTable.ofEncoder(encoder));
         }
-        Outcome outcome =
+        RunDetails details =
                 multiLabel == null ? new Routes(corpus, options).run(route) : Routes.multiLabel(multiLabel, options);
-        return new TrainingResult(outcome, route.reason(), notes);
+        return new TrainingResult(details, route.reason(), notes);
     }
 
     /**

@@ -11,6 +11,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.RunDetails;
 import org.tribuo.classification.Label;
 
 /**
@@ -21,12 +22,14 @@ import org.tribuo.classification.Label;
  * {@link IllegalStateException} that names the right method.
  */
 public final class TrainingResult {
+    private final RunDetails details;
     private final Outcome outcome;
     private final String reason;
     private final List<String> warnings;
 
-    TrainingResult(Outcome outcome, String reason, List<String> notesOnData) {
-        this.outcome = outcome;
+    TrainingResult(RunDetails details, String reason, List<String> notesOnData) {
+        this.details = details;
+        this.outcome = details.outcome();
         this.reason = reason;
         this.warnings =
                 Stream.concat(notesOnData.stream(), outcome.warnings().stream()).toList();
@@ -64,7 +67,7 @@ public final class TrainingResult {
 
     /** {@return the scores of multi-label data on held-out rows} */
     public MultiLabelScores multiLabelScores() {
-        return as(Outcome.MultiLabel.class).chosen().scores();
+        return as(Outcome.MultiLabel.class).scores();
     }
 
     /** {@return the model that stays in Tribuo's format; {@code CorpusDataSource.examples} creates its input} */
@@ -101,8 +104,8 @@ public final class TrainingResult {
      *
      * @hidden
      */
-    public Outcome outcome() {
-        return outcome;
+    public RunDetails details() {
+        return details;
     }
 
     private <T extends Outcome> T as(Class<T> kind) {

@@ -46,7 +46,9 @@ public final class TribuoRun {
      * @throws InputException if the data cannot be cross-validated or the trainer fails
      */
     public static Result run(Corpus data, TrainRun.Settings settings, TrainRun.Progress progress) throws IOException {
-        return outcome(data, settings, progress).save(settings.output());
+        Outcome.Tribuo outcome = outcome(data, settings, progress);
+        List<Path> files = outcome.save(settings.output()).all();
+        return new Result(outcome.split(), outcome.evaluation(), outcome.warnings(), files);
     }
 
     /** Trains and scores the model, without writing anything. */

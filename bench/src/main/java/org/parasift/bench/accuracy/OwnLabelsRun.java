@@ -28,7 +28,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.markup.JsonLines;
 
 /** Compares the default run of {@code train} with a sentence encoder, on sets that people labelled for their own research. */
@@ -117,8 +117,7 @@ final class OwnLabelsRun {
 
     /** Returns the name of the recipe that a run from scratch has selected. */
     private static String recipe(TrainingResult result) {
-        Outcome.Comparison comparison = ((Outcome.SingleLabel) result.outcome()).comparison();
-        return ((Outcome.AmongSettings) comparison)
+        return ((RunDetails.FromScratch) result.details())
                 .choice()
                 .orElseThrow()
                 .best()

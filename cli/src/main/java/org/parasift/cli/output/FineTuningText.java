@@ -1,7 +1,5 @@
 package org.parasift.cli.output;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +18,7 @@ import org.parasift.train.internal.summary.RowPlace;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
- * Formats the summary of a run that compared a fine-tuned model with its base and with one from scratch.
+ * Formats the parts of the summary that are special to a run that compared a fine-tuned model with its base and with one from scratch.
  *
  * @param removals what the candidates remove, if the run's own selection counts the labels of single texts
  * @param leftOut the rows that fine-tuning did not learn for articles
@@ -30,27 +28,18 @@ record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals,
     private static final int NAMED_ROWS = 3;
     private static final int NAMED_LINES = 20;
 
-    String details(Path from, boolean toFile) throws IOException {
+    /** Formats the detailed scores of the saved model, if any rows were held out. */
+    String scores() {
         Evaluation evaluation = run.training().evaluation();
+        if (evaluation.onTrainingData()) {
+            return "";
+        }
         boolean scoresRemovals = !corpus().plain() && run.selection().fineTuned();
-        String scores = scoresRemovals ? ScoreTable.ofRemovals(evaluation) : ScoreTable.of(evaluation);
-        return TrainingText.data(run.training(), from)
-                + (evaluation.onTrainingData() ? "" : scores + "\n")
-                + conclusion("", toFile);
+        return (scoresRemovals ? ScoreTable.ofRemovals(evaluation) : ScoreTable.of(evaluation)) + "\n";
     }
 
-    String brief(Path from, boolean toFile) throws IOException {
-        String more = "more      add --report FILE.html, or redirect the output, for all scores\n";
-        return TrainingText.rows(run.training(), from) + "\n" + conclusion(more, toFile);
-    }
-
-    private String conclusion(String more, boolean toFile) throws IOException {
-        return candidates()
-                + TrainingText.fineTuning(run.training().model())
-                + leftOutRows()
-                + more
-                + TrainingText.written(run.training(), toFile)
-                + BaseComparison.of(run.selection()).map(this::gain).orElse("");
+    String gain() {
+        return BaseComparison.of(run.selection()).map(this::gain).orElse("");
     }
 
     private String gain(BaseComparison selected) {
@@ -59,7 +48,7 @@ record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals,
                 : GainText.overBase(selected, story());
     }
 
-    private String candidates() {
+    String candidates() {
         ModelSelection selection = run.selection();
         List<List<String>> rows = new ArrayList<>();
         rows.add(new ArrayList<>(List.of("model")));
@@ -109,7 +98,7 @@ record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals,
         }
     }
 
-    private String leftOutRows() {
+    String leftOutRows() {
         StringBuilder text = new StringBuilder();
         List<Example> rows =
                 leftOut.stream().sorted(Comparator.comparingLong(Example::line)).toList();

@@ -16,7 +16,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.RunDetails;
 
 /** Formats the summary of a training run. */
 public final class TrainingText {
@@ -62,23 +62,34 @@ public final class TrainingText {
 
     /** Describes such a run without the {@linkplain #nextCommand next command}. */
     public static String details(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
-        return new FineTuningText(run, Optional.empty(), List.of()).details(from, toFile);
+        return of(new FineTuningText(run, Optional.empty(), List.of()), from, toFile, false);
     }
 
     /** Describes such a run without its score tables, so that it fits on one screen. */
     public static String brief(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
-        return new FineTuningText(run, Optional.empty(), List.of()).brief(from, toFile);
+        return of(new FineTuningText(run, Optional.empty(), List.of()), from, toFile, true);
     }
 
     /** Describes such a run with everything that it compared, and briefly if asked to. */
     public static String of(
-            TrainRun.Result result, Outcome.WithBase compared, Path from, boolean toFile, boolean isBrief)
+            TrainRun.Result result, RunDetails.FineTuning compared, Path from, boolean toFile, boolean isBrief)
             throws IOException {
         FineTuningText text = new FineTuningText(
                 new FineTuneRun.Result(result, compared.selection()),
                 Optional.of(compared.removals()),
                 compared.leftOut());
-        return isBrief ? text.brief(from, toFile) : text.details(from, toFile);
+        return of(text, from, toFile, isBrief);
+    }
+
+    private static String of(FineTuningText text, Path from, boolean toFile, boolean isBrief) throws IOException {
+        TrainRun.Result result = text.run().training();
+        return (isBrief ? rows(result, from) + "\n" : data(result, from) + text.scores())
+                + text.candidates()
+                + fineTuning(result.model())
+                + text.leftOutRows()
+                + (isBrief ? "more      add --report FILE.html, or redirect the output, for all scores\n" : "")
+                + written(result, toFile)
+                + text.gain();
     }
 
     /** Describes what fine-tuning did to the topic filter, and which labels it left out. Empty for other models. */
@@ -92,7 +103,7 @@ public final class TrainingText {
                                 + " whose wording is that of the story, such as an appended article\n");
     }
 
-    static String data(TrainRun.Result result, Path from) {
+    private static String data(TrainRun.Result result, Path from) {
         return rows(result, from) + heldOut(result.split());
     }
 
@@ -117,7 +128,7 @@ public final class TrainingText {
         return "held out  by " + unit + ": " + distributed + ", " + Figures.count(split.folds(), "fold") + "\n\n";
     }
 
-    static String rows(TrainRun.Result result, Path from) {
+    private static String rows(TrainRun.Result result, Path from) {
         Corpus corpus = result.corpus();
         int counted = corpus.counted().size();
         int left = corpus.examples().size() - counted;
@@ -137,7 +148,7 @@ public final class TrainingText {
                 + "\n\n";
     }
 
-    static String written(TrainRun.Result result, boolean toFile) throws IOException {
+    private static String written(TrainRun.Result result, boolean toFile) throws IOException {
         StringBuilder text = new StringBuilder(TrainingMethodText.of(result.model()));
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append("wrote     " + (toFile ? result.modelFile() : "standard output") + " ("

@@ -7,7 +7,6 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
  * Holds a model adapted to a site: it is {@linkplain FineTuner fine-tuned} on the labelled articles, and stores the
@@ -24,7 +23,7 @@ public record Adaptation(Model model, int paragraphs, int sure, int recurring, i
 
     /** Returns true for the built-in model, models of the news preset, and models fine-tuned from either with their labels. */
     public static boolean isPossible(Model model) {
-        return FineTuner.supports(model) && CleaningLabels.of(model).equals(CleaningLabels.STANDARD);
+        return SiteAdapter.supports(model);
     }
 
     /**

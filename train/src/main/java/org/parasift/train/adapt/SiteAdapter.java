@@ -22,6 +22,7 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.tuning.AdaptationEffect;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.internal.tuning.TopicSetting;
 
@@ -75,7 +76,7 @@ public final class SiteAdapter {
         if (sites.size() != articles.size()) {
             throw new IllegalArgumentException(sites.size() + " sites for " + articles.size() + " articles");
         }
-        if (!Adaptation.isPossible(model)) {
+        if (!supports(model)) {
             throw new IllegalArgumentException(
                     "adaptation requires a tree model or a network with the labels on-topic and spam");
         }
@@ -83,6 +84,10 @@ public final class SiteAdapter {
         this.before = ParagraphClassifier.of(model);
         this.articles = List.copyOf(articles);
         this.recurringLines = new RecurringLines(model, articles, sites);
+    }
+
+    static boolean supports(Model model) {
+        return FineTuner.supports(model) && CleaningLabels.of(model).equals(CleaningLabels.STANDARD);
     }
 
     /** Adapts the model to the site, and to any articles that are {@code labelled} with the model's labels. */

@@ -349,7 +349,7 @@ class ReportTest {
         Report careful = evaluated(trees().with(new DecisionPolicy("spam", 0.6, 0.9)));
         assertThat(careful.html())
                 .contains(
-                        "the model (drop threshold 0.9, review threshold 0.6) finds 0.0% of the spam and loses 0.0%",
+                        "the model (drop threshold 0.9, review threshold 0.6) removes 0.0% of the spam and 0.0%",
                         "review from 0.6, drop from 0.9.", ">R</span>");
         assertThat(careful.evaluation().scores().count("spam", "spam")).isZero();
         assertThat(careful.evaluation().scores().count("spam", "on-topic"))

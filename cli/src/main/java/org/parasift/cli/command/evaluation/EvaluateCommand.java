@@ -53,7 +53,6 @@ import picocli.CommandLine.Parameters;
 
                 Examples:
                   parasift evaluate articles.csv --report report.html
-                  parasift evaluate paragraphs.csv --drop-label junk
                   parasift evaluate articles.csv -m articles.psm --json scores.json""")
 public final class EvaluateCommand extends BaseCommand {
     @Parameters(paramLabel = "DATA", description = DataOptions.DATA)

@@ -10,9 +10,12 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
+import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.RunDetails;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.LabelAgreement;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.LearningCurve;
@@ -22,19 +25,33 @@ import org.parasift.train.report.Report;
  * Describes a run of {@code train} whose model gives each row one label.
  *
  * @param result the outcome as it was saved
- * @param route the line that names the method
+ * @param reason the method of training, and why it was selected
  * @param from the data
  * @param toFile false if the model goes to standard output
  */
-record FinishedRun(Outcome.SingleLabel outcome, TrainRun.Result result, String route, Path from, boolean toFile) {
+record FinishedRun(RunDetails details, TrainRun.Result result, String reason, Path from, boolean toFile) {
+    /** Describes a run whose outcome has been written to some files. */
+    static FinishedRun of(TrainingResult run, TrainingOutput files, Path from, boolean toFile) {
+        Outcome.SingleLabel outcome = (Outcome.SingleLabel) run.details().outcome();
+        TrainRun.Result result = new TrainRun.Result(
+                outcome.corpus(),
+                outcome.split(),
+                outcome.evaluation(),
+                outcome.predictions(),
+                outcome.model(),
+                outcome.warnings(),
+                files.model(),
+                files.manifest(),
+                files.metrics());
+        return new FinishedRun(run.details(), result, run.reason(), from, toFile);
+    }
+
     boolean isFineTuned() {
         return selection().filter(ModelSelection::fineTuned).isPresent();
     }
 
     private Optional<ModelSelection> selection() {
-        return outcome.comparison() instanceof Outcome.WithBase compared
-                ? Optional.of(compared.selection())
-                : Optional.empty();
+        return details instanceof RunDetails.FineTuning compared ? Optional.of(compared.selection()) : Optional.empty();
     }
 
     /** Prints the results, which end with the line that says how to use the model. */
@@ -42,23 +59,22 @@ record FinishedRun(Outcome.SingleLabel outcome, TrainRun.Result result, String r
             throws IOException {
         boolean resultOnStandardOutput = !toFile || reportOnStandardOutput;
         String next = toFile ? TrainingText.nextCommand(result, reading) : "";
-        if (outcome.comparison() instanceof Outcome.WithBase compared) {
+        if (details instanceof RunDetails.FineTuning compared) {
             // On a terminal, the details would scroll the result off the screen.
             boolean isBrief = Headline.isOnTerminal(console, resultOnStandardOutput);
-            String summary = route + TrainingText.of(result, compared, from, toFile, isBrief);
+            String summary = TrainingText.of(result, compared, from, toFile, isBrief);
             String ending = result.corpus().plain() ? "" : ownLabels(compared);
-            console.describe(summary + ending + next, resultOnStandardOutput);
-        } else if (outcome.comparison() instanceof Outcome.AmongSettings compared) {
-            String summary = route
-                    + TrainingText.details(result, compared.choice(), compared.unseenSites(), from, toFile)
+            console.describe(Headline.withMethod(summary, reason) + ending + next, resultOnStandardOutput);
+        } else if (details instanceof RunDetails.FromScratch compared) {
+            String summary = TrainingText.details(result, compared.choice(), compared.unseenSites(), from, toFile)
                     + encoder.summary(result.model().recipe());
             new Headline(Headline.scores(result.evaluation()), result.warnings(), next)
-                    .print(console, summary + next, resultOnStandardOutput);
+                    .print(console, Headline.withMethod(summary, reason) + next, resultOnStandardOutput);
         }
     }
 
     /** Says which labels the saved model follows, and how to improve it further. */
-    private String ownLabels(Outcome.WithBase start) {
+    private String ownLabels(RunDetails.FineTuning start) {
         LabelAgreement before = new LabelAgreement(start.base(), result.corpus().counted());
         LabelAgreement after =
                 new LabelAgreement(result.model(), result.corpus().counted());
@@ -79,7 +95,8 @@ record FinishedRun(Outcome.SingleLabel outcome, TrainRun.Result result, String r
         Set<String> known = Set.copyOf(result.evaluation().leaked());
         Corpus unseen = result.corpus().without(known);
         Split split = known.isEmpty() ? result.split() : bySite ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
-        return Optional.of(findings.learningCurve(unseen, split, outcome.learner()::apply, seed));
+        return Optional.of(findings.learningCurve(
+                unseen, split, ((Outcome.SingleLabel) details.outcome()).learner()::apply, seed));
     }
 
     /** Renders the HTML report. */

@@ -30,6 +30,12 @@ record Headline(String result, List<String> warnings, String next) {
                 isOnTerminal(console, resultOnStandardOutput) ? text() + details : details, resultOnStandardOutput);
     }
 
+    /** Adds the method of training to a summary, after its first line, which describes the data. */
+    static String withMethod(String summary, String reason) {
+        int second = summary.indexOf('\n') + 1;
+        return summary.substring(0, second) + "method    " + reason + "\n" + summary.substring(second);
+    }
+
     /** Returns whether {@link Console#describe} writes to a terminal. */
     static boolean isOnTerminal(Console console, boolean resultOnStandardOutput) {
         return resultOnStandardOutput ? console.isTalkOnTerminal() : console.isOutputOnTerminal();

@@ -9,6 +9,9 @@ import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.RunDetails;
+import org.parasift.train.internal.run.TrainingOutput;
 import picocli.CommandLine.Option;
 
 /** The options and the output of {@code train --multi-label}. */
@@ -53,22 +56,25 @@ final class MultiLabelTraining {
     /** Prints the summary of a run. */
     void print(
             Console console,
-            MultiLabelRun.Result result,
-            String route,
+            RunDetails.MultiLabel run,
+            TrainingOutput files,
+            String reason,
             MultiLabelCorpus corpus,
             EncoderTraining encoder,
             List<String> reading,
             boolean toFile)
             throws IOException {
+        Outcome.MultiLabel outcome = run.outcome();
+        MultiLabelRun.Result result = new MultiLabelRun.Result(
+                outcome.classifier(), outcome.split(), run.tried(), run.chosen(), outcome.warnings(), files.all());
         List<String> options = new ArrayList<>(reading);
         options.addAll(
                 separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
         String next =
                 toFile ? TrainingText.nextCommand("predict", result.files().get(0), options) : "";
-        String details = route
-                + MultiLabelText.details(result, corpus, toFile)
+        String details = MultiLabelText.details(result, corpus, toFile)
                 + encoder.summary(result.classifier().recipe());
         new Headline(Headline.scores(result.chosen().scores()), result.warnings(), next)
-                .print(console, details + next, !toFile);
+                .print(console, Headline.withMethod(details, reason) + next, !toFile);
     }
 }

@@ -28,8 +28,8 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.BinaryRelevance;
-import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.Route;
+import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.run.TrainingOptions;
 import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.settings.Settings;
@@ -101,7 +101,7 @@ public final class TrainCommand extends BaseCommand {
     @Mixin
     private final ModelOption base = new ModelOption().forLabelledData();
 
-    private FineTuneRun.@Nullable Base start;
+    private TrainingOptions.@Nullable Start start;
 
     @Option(names = "--from-scratch", description = "Train a small linear model instead of fine-tuning the -m model.")
     private boolean fromScratch;
@@ -338,14 +338,22 @@ public final class TrainCommand extends BaseCommand {
             result = training.run();
         }
         List<String> reading = columns.forFilesLike(from, !corpus.plain());
-        String route = "method    " + result.reason() + "\n";
-        if (result.outcome() instanceof Outcome.MultiLabel outcome) {
+        TrainingOutput files = result.details().outcome().save(to);
+        if (result.details() instanceof RunDetails.MultiLabel run) {
             multiLabel.print(
-                    console, outcome.save(to), route, Objects.requireNonNull(severalLabels), encoder, reading, toFile);
-        } else if (result.outcome() instanceof Outcome.Tribuo outcome) {
-            TribuoTraining.print(console, route, corpus, from, method().trainers.get(0), outcome.save(to));
-        } else if (result.outcome() instanceof Outcome.SingleLabel outcome) {
-            finish(new FinishedRun(outcome, outcome.save(to), route, from, toFile), reading, findings);
+                    console,
+                    run,
+                    files,
+                    result.reason(),
+                    Objects.requireNonNull(severalLabels),
+                    encoder,
+                    reading,
+                    toFile);
+        } else if (result.details() instanceof RunDetails.Tribuo run) {
+            TribuoTraining.print(
+                    console, result.reason(), corpus, from, method().trainers.get(0), run.outcome(), files);
+        } else {
+            finish(FinishedRun.of(result, files, from, toFile), reading, findings);
         }
     }
 
@@ -387,11 +395,11 @@ public final class TrainCommand extends BaseCommand {
     }
 
     /** Reads the model once, because it may come from a pipe. */
-    private FineTuneRun.Base readBase() {
+    private TrainingOptions.Start readBase() {
         try {
             if (start == null) {
                 String name = String.valueOf(Path.of(base.shown()).getFileName());
-                start = new FineTuneRun.Base(base.readNews(console), name, Seeds.articles(console));
+                start = new TrainingOptions.Start(base.readNews(console), name, Seeds.articles(console));
             }
             return start;
         } catch (IOException e) {

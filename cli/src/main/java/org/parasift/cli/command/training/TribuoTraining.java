@@ -10,6 +10,8 @@ import org.parasift.cli.output.TrainingText;
 import org.parasift.train.TribuoRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.TrainingOutput;
 
 /** Names and describes the models that are saved in Tribuo's format. */
 final class TribuoTraining {
@@ -24,11 +26,19 @@ final class TribuoTraining {
 
     /** Prints the summary of a run. */
     static void print(
-            Console console, String route, Corpus corpus, Path from, TrainerSpec trainer, TribuoRun.Result result)
+            Console console,
+            String reason,
+            Corpus corpus,
+            Path from,
+            TrainerSpec trainer,
+            Outcome.Tribuo outcome,
+            TrainingOutput files)
             throws IOException {
+        TribuoRun.Result result =
+                new TribuoRun.Result(outcome.split(), outcome.evaluation(), outcome.warnings(), files.all());
         String next = "use it    load " + result.files().get(0) + " with Tribuo's Model.deserializeFromFile\n";
         new Headline(Headline.scores(result.evaluation()), result.warnings(), next)
-                .print(console, route + summary(corpus, from, trainer, result), false);
+                .print(console, Headline.withMethod(summary(corpus, from, trainer, result), reason), false);
     }
 
     private static String summary(Corpus corpus, Path from, TrainerSpec trainer, TribuoRun.Result result) {

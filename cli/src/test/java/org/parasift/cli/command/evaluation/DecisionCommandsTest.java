@@ -194,7 +194,7 @@ class DecisionCommandsTest {
         assertThat(run.out())
                 .contains(
                         "99 paragraphs in 5 articles, 4 after merging near-duplicates",
-                        "F1 of spam",
+                        "spam F1",
                         "95% CI",
                         "McNemar's exact test: p ",
                         "too few articles",

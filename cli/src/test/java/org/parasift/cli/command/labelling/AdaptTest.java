@@ -90,7 +90,7 @@ class AdaptTest {
         assertThat(run.out())
                 .contains(
                         "18 labelled paragraphs of 6 articles", "in 8 unlabelled articles", "changed   the decision on")
-                .contains("held out  by article, before and after", "F1 of spam", "wrote     " + adapted);
+                .contains("held out  by article, before and after", "spam F1", "wrote     " + adapted);
         assertThat(Run.in(root, "", "inspect", adapted).out()).contains("adapted.labelled = 18");
     }
 

@@ -26,7 +26,7 @@ class TrainHeadlineTest {
     void theResultOfFineTuningFitsOnOneScreenAndAPipeGetsAllScores() {
         Path model = root.resolve("own.psm");
         String shown = train(OUTPUT, "", Run.SEEDS, "-o", model).out();
-        assertThat(shown.lines()).hasSizeLessThan(20);
+        assertThat(shown.lines()).hasSizeLessThanOrEqualTo(20);
         assertThat(shown)
                 .containsPattern("\nfine-tuned +1.000 +1.000\nfrom scratch +" + SCORE + " +" + SCORE + "\nbuilt-in ")
                 .contains("chosen    fine-tuned: its spam F1 is higher than from scratch\n")
@@ -50,9 +50,9 @@ class TrainHeadlineTest {
     }
 
     @Test
-    void aModelFromScratchLeadsWithItsSpamF1() {
+    void aModelFromScratchLeadsWithBothF1Scores() {
         assertThat(headline("", Run.SEEDS, "--trainer=logistic", "-o", root.resolve("m.psm")))
-                .containsPattern("^result    spam F1 " + SCORE + ", accuracy " + SCORE);
+                .containsPattern("^result    label F1 " + SCORE + ", spam F1 " + SCORE + ", accuracy " + SCORE);
     }
 
     @Test
@@ -92,7 +92,7 @@ class TrainHeadlineTest {
     private String headline(String input, Object... arguments) {
         String piped = train(MESSAGES, input, arguments).out();
         String shown = train(OUTPUT, input, arguments).out();
-        assertThat(piped).startsWith("data      ");
+        assertThat(piped).startsWith("data      ").contains("\nmethod    ");
         assertThat(shown).startsWith("result    ").endsWith(piped);
         return shown.substring(0, shown.length() - piped.length());
     }

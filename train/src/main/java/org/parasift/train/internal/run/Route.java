@@ -85,8 +85,10 @@ public record Route(Method method, String reason, Optional<CleaningLabels> label
     }
 
     private static String reasonForFineTuning(CleaningLabels labels) {
-        return "fine-tuning, because the labels separate story (" + labels.story() + ") from spam (" + labels.spam()
-                + ")";
+        return labels.equals(CleaningLabels.STANDARD)
+                ? "fine-tuning, because the labels are on-topic and spam"
+                : "fine-tuning, because " + labels.story() + " marks the story and " + labels.spam()
+                        + " what is removed";
     }
 
     /** Says how to get a model that is safe for articles, if this route gives one that removes paragraphs. */

@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
+import org.parasift.text.Article;
 import org.parasift.train.CalibrationMethod;
-import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.fit.TrainerSpec;
@@ -17,6 +18,9 @@ import org.parasift.train.fit.TrainerSpec;
 public final class TrainingOptions {
     /** A recipe, and its name in the output. */
     public record NamedRecipe(String name, FeatureRecipe recipe) {}
+
+    /** A model to fine-tune, its name in the output, and the articles that were in view while it was developed. */
+    public record Start(Model model, String name, List<Article> development) {}
 
     /** The columns that the data was read from, which the model remembers. */
     public CsvColumns columns = CsvColumns.USUAL;
@@ -35,8 +39,7 @@ public final class TrainingOptions {
     public TrainRun.Progress progress = (what, done, of) -> {};
 
     /** Supplies the model to fine-tune. Other routes do not call it. */
-    public Supplier<FineTuneRun.Base> base =
-            () -> new FineTuneRun.Base(ParagraphClassifier.builtIn().model(), "built-in", List.of());
+    public Supplier<Start> base = () -> new Start(ParagraphClassifier.builtIn().model(), "built-in", List.of());
 
     /** The name of an option that was given and that applies only to fine-tuning. */
     public Optional<String> fineTuningOption = Optional.empty();

@@ -54,7 +54,7 @@ public record TrainingOutput(Path model, Path manifest, Path metrics) {
         return json;
     }
 
-    List<Path> all() {
+    public List<Path> all() {
         return List.of(model, manifest, metrics);
     }
 

@@ -1,6 +1,6 @@
 /**
  * What {@code Training} shares with the command line: the {@code TrainingOptions}, the {@code Route} that they select,
- * and the {@code Outcome}, which {@code TrainingOutput} writes. Internal: may change in any release.
+ * and the {@code RunDetails} with the {@code Outcome}, which {@code TrainingOutput} writes. Internal: may change in any release.
  */
 @NullMarked
 package org.parasift.train.internal.run;

@@ -1,0 +1,55 @@
+package org.parasift.train.internal.run;
+
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.Model;
+import org.parasift.train.Choice;
+import org.parasift.train.ModelSelection;
+import org.parasift.train.MultiLabelRun;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Scores;
+
+/** The outcome of a run, and what its model was compared with. */
+public sealed interface RunDetails {
+    Outcome outcome();
+
+    /**
+     * A run from scratch.
+     *
+     * @param choice the compared settings, if there were several
+     * @param unseenSites the scores on additional folds by site
+     */
+    record FromScratch(Outcome.SingleLabel outcome, Optional<Choice> choice, Optional<Scores> unseenSites)
+            implements RunDetails {}
+
+    /**
+     * A run that compared a fine-tuned model with its base and with a model from scratch.
+     *
+     * @param selection the candidates, scored by their labels for single texts, and by what they remove for articles
+     * @param removals the same candidates, always scored by what they remove
+     * @param leftOut the spam rows that the saved model has not learned for articles
+     */
+    record FineTuning(
+            Outcome.SingleLabel outcome,
+            Model base,
+            String baseName,
+            ModelSelection selection,
+            ModelSelection removals,
+            List<Example> leftOut)
+            implements RunDetails {
+        public FineTuning {
+            leftOut = List.copyOf(leftOut);
+        }
+    }
+
+    /** A run on multi-label data, with all settings that it tried. */
+    record MultiLabel(Outcome.MultiLabel outcome, List<MultiLabelRun.Tried> tried, MultiLabelRun.Tried chosen)
+            implements RunDetails {
+        public MultiLabel {
+            tried = List.copyOf(tried);
+        }
+    }
+
+    /** A run of a Tribuo trainer, which compares nothing. */
+    record Tribuo(Outcome.Tribuo outcome) implements RunDetails {}
+}
