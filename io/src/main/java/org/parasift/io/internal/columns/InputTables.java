@@ -1,4 +1,4 @@
-package org.parasift.cli.internal.columns;
+package org.parasift.io.internal.columns;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.train.io.Field;
