@@ -1,8 +1,12 @@
 package org.parasift.cli.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +97,24 @@ class OwnTablesTest {
                 .succeeded();
         assertThat(result.out()).contains(story);
         assertThat(result.err()).contains("read from 'maintext', because 'text' is empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"text": "", "body": "The first record of this stream has its words in another field."}
+            {"text": "2024", "content": "The first record of this stream has a year as its text."}
+            """)
+    void theFirstRecordOfAStreamDoesNotReplaceText(String first) {
+        String story = "The two governments agreed on Tuesday to reopen the border crossing, their ministers said.";
+        // A sequence reports only the bytes of its current part as available, like a pipe whose writer waits.
+        InputStream records = new SequenceInputStream(
+                new ByteArrayInputStream((first + "\n").getBytes(UTF_8)),
+                new ByteArrayInputStream(("{\"text\": \"" + story + "\"}\n").getBytes(UTF_8)));
+
+        Run result = Run.in(root, records, "clean", "-", "--from=jsonl", "--any-topic", "--to=text");
+
+        assertThat(result.out()).contains(story);
+        assertThat(result.err()).contains("--text-column").doesNotContain("is read from");
     }
 
     @Test

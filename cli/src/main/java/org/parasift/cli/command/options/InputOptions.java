@@ -90,7 +90,8 @@ public final class InputOptions extends ArticleOptions {
             boolean mayHaveHeader = !columns.isNumbered() && !from().equals(Optional.of(Format.JSONL));
             LookAhead in = StreamStart.of(console.in(), mayHaveHeader);
             examined = in;
-            tables.add(InputTables.of("standard input", () -> new ByteArrayInputStream(in.head()), readOptions()));
+            tables.add(InputTables.of("standard input", () -> new ByteArrayInputStream(in.head()), readOptions())
+                    .asStreamStart());
         }
         select(columns.select(tables, console));
         columns.encoding(tables, console).ifPresent(this::selectEncoding);

@@ -16,7 +16,8 @@ import org.parasift.train.io.Field;
  * Chooses the columns of one file, for every command. The user's options come first, then the columns of a model's training
  * run, then the default names and their alternatives. The values overrule all but the options.
  *
- * <p>Labelled data is examined to its end, because it may be sorted. Of other input, only the first rows are.
+ * <p>Labelled data is examined to its end, because it may be sorted. Of other input, only the first rows are. Of a stream, only the
+ * first row can change a column, because the result must not depend on how many have arrived.
  */
 public final class ColumnChoice {
     private final TableSource file;
@@ -61,7 +62,7 @@ public final class ColumnChoice {
         named.flatMap(text -> survey.find(Field.LABEL, columns())).ifPresent(label -> checkLabel(survey, label));
         if (request.asksForArticles()
                 && lacksParagraphNumbers()
-                && (survey.rows() == 1 ? first.isOneLine() : articlesRecur(survey))) {
+                && (survey.rows() == 1 || file.isStreamStart() ? first.isOneLine() : articlesRecur(survey))) {
             changes.put(Field.PARAGRAPH, "");
         }
     }
@@ -76,8 +77,8 @@ public final class ColumnChoice {
         boolean namesArticles = claim == Claim.LOOSE
                 && request.given().contains(Field.ARTICLE)
                 && survey.column(column(Field.ARTICLE)).equals(Optional.of(named));
-        Optional<ColumnProfile> replacement =
-                text.replacement().or(() -> text.bestRival().filter(any -> namesArticles));
+        Optional<ColumnProfile> replacement = (file.isStreamStart() ? replacementInStream(claim) : text.replacement())
+                .or(() -> text.bestRival().filter(any -> namesArticles));
         if (replacement.isPresent()) {
             recorded.remove(Field.TEXT);
             changes.put(Field.TEXT, replacement.get().name());
@@ -101,7 +102,22 @@ public final class ColumnChoice {
             changes.put(Field.TEXT, named.name()); // so that a model records it
             notes.add(readFrom(named));
         }
-        text.noteOnKeeping(request.isLabelled()).ifPresent(notes::add);
+        text.noteOnKeeping(request.isLabelled())
+                .or(() -> text.replacement().map(TextColumn::noteOnRival))
+                .ifPresent(notes::add);
+    }
+
+    /**
+     * One record is no evidence against an exact name, because a client may send an empty or numeric text first. The
+     * exceptions are {@code text} itself, and the layout of news-please, whose {@code text} is always null.
+     */
+    private Optional<ColumnProfile> replacementInStream(Claim claim) {
+        ColumnSurvey first = ColumnSurvey.ofFirstRow(file, columns());
+        return first.find(Field.TEXT, columns())
+                .flatMap(named -> new TextColumn(first, named, claim, List.of()).replacement())
+                .filter(rival -> claim == Claim.LOOSE
+                        || TextColumn.isDefault(rival)
+                        || rival.name().equals("maintext"));
     }
 
     private Claim claimOf(ColumnProfile text) {

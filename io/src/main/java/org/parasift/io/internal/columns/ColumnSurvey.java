@@ -54,6 +54,11 @@ final class ColumnSurvey {
         return read(source.head(), requested, SAMPLE_ROWS).orElseGet(ColumnSurvey::new);
     }
 
+    /** Reads only the first row. There are no columns if the file lacks a requested one. */
+    static ColumnSurvey ofFirstRow(TableSource source, Map<Field, String> requested) {
+        return read(source.head(), requested, 1).orElseGet(ColumnSurvey::new);
+    }
+
     /** Reads only the first rows of a table with unknown columns. */
     static ColumnSurvey ofFirstRows(TableSource source) {
         return ofTable(source, SAMPLE_ROWS);

@@ -31,8 +31,15 @@ import org.parasift.train.io.TableReader;
  * @param encoding the charset, if the user gave one
  * @param json whether the file is JSON, or empty to detect it
  * @param largest the maximum size of a record in bytes
+ * @param isStreamStart whether these are only the bytes of a stream that have arrived so far
  */
-public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, Optional<Boolean> json, long largest) {
+public record TableSource(
+        String name,
+        Bytes bytes,
+        Optional<Charset> encoding,
+        Optional<Boolean> json,
+        long largest,
+        boolean isStreamStart) {
     /** The formats that have columns. */
     public static final Set<Format> FORMATS = Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
 
@@ -52,6 +59,16 @@ public record TableSource(String name, Bytes bytes, Optional<Charset> encoding, 
     /** Takes a result from an open reader. */
     interface Reading<T> {
         T from(DataReader reader) throws IOException;
+    }
+
+    /** Describes a whole file. */
+    public TableSource(String name, Bytes bytes, Optional<Charset> encoding, Optional<Boolean> json, long largest) {
+        this(name, bytes, encoding, json, largest, false);
+    }
+
+    /** Returns the same bytes as the start of a stream. */
+    public TableSource asStreamStart() {
+        return new TableSource(name, bytes, encoding, json, largest, true);
     }
 
     /** Returns the first bytes of a text format as a file of their own. A workbook or Parquet file stays whole. */

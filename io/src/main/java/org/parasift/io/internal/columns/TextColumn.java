@@ -165,6 +165,11 @@ final class TextColumn {
                 : Optional.of("the text could also be in " + ColumnSurvey.names(others) + " (see --text-column)");
     }
 
+    /** Names a column that would have been read if more rows had counted. */
+    static String noteOnRival(ColumnProfile rival) {
+        return "the text could also be in " + quote(rival.name()) + " (see --text-column)";
+    }
+
     private boolean fitsAsWell(ColumnProfile rival, boolean labelled) {
         if (claim == Claim.GIVEN || (named.isProse() && !rival.isProse())) {
             return false;
