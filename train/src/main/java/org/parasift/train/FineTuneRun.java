@@ -364,7 +364,8 @@ public final class FineTuneRun {
                 ModelSelection.FINE_TUNED, fineTuned, heldOut.ofTuned(), bySite.flatMap(Scored::ofTuned)));
         candidates.add(new Candidate(
                 ModelSelection.FROM_SCRATCH, !fineTuned, heldOut.ofScratch(), bySite.flatMap(Scored::ofScratch)));
-        Map<String, Optional<Decisions>> ofBase = new LinkedHashMap<>(Map.of(base.name(), baseline.unchanged()));
+        Map<String, Optional<Decisions>> ofBase =
+                new LinkedHashMap<>(Map.of(data.asCandidate(base.name()), baseline.unchanged()));
         if (base.model().judgesSubject() && !(fineTuned && TopicSetting.keepsFilter(tuned))) {
             ofBase.put(base.name() + " --any-topic", baseline.anyTopic());
         }

@@ -103,7 +103,7 @@ record TableRun(
                 List.of(
                         new Candidate(ModelSelection.FINE_TUNED, true, Optional.of(ofTuned), Optional.empty()),
                         new Candidate(ModelSelection.FROM_SCRATCH, false, Optional.of(ofScratch), Optional.empty()),
-                        new Candidate(baseName, false, Optional.of(ofBase), Optional.empty())),
+                        new Candidate(data.asCandidate(baseName), false, Optional.of(ofBase), Optional.empty())),
                 "it learns your labels, and can also clean articles");
     }
 

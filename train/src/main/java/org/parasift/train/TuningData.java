@@ -22,6 +22,11 @@ record TuningData(Corpus corpus, CleaningLabels labels) {
         return labels.standard(corpus);
     }
 
+    /** Names the base model as a candidate. Its scores are without the topic filter unless the labels allow one. */
+    String asCandidate(String baseName) {
+        return labels.isAboutGeopolitics() ? baseName : baseName + " --any-topic";
+    }
+
     void report(Optional<Model> model, List<Prediction> fold, TrainRun.Progress progress) {
         progress.fold(model.map(labels::named), fold.stream().map(labels::named).toList());
     }

@@ -28,19 +28,13 @@ public final class ComparisonText {
 
     /** Formats the same, with the on-topic recall if the models remove spam. */
     public static String figures(PairedComparison comparison, Optional<StoryLoss> story, String one, String other) {
-        return figures(comparison, story, "on-topic", one, other);
-    }
-
-    /** Formats the same for another label of the story. */
-    public static String figures(
-            PairedComparison comparison, Optional<StoryLoss> story, String storyLabel, String one, String other) {
         StringBuilder text = new StringBuilder();
         List<List<String>> table = new ArrayList<>();
         table.add(List.of("", one, other, other + " - " + one, "95% CI"));
         boolean isMacro = comparison.f1Name().startsWith("macro");
         table.add(row(isMacro ? comparison.f1Name() : "spam F1", comparison.f1(), comparison.units()));
         story.ifPresent(loss -> table.add(List.of(
-                storyLabel + " recall",
+                "on-topic recall",
                 Figures.score(loss.keptBefore()),
                 Figures.score(loss.keptAfter()),
                 Figures.signed(loss.keptAfter() - loss.keptBefore()),

@@ -111,7 +111,7 @@ record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals,
                     .map(row -> Long.toString(row.line()))
                     .distinct()
                     .toList();
-            text.append("          and in the lines "
+            text.append("          and on line" + (lines.size() == 1 ? " " : "s ")
                     + String.join(", ", lines.subList(0, Math.min(NAMED_LINES, lines.size())))
                     + (lines.size() > NAMED_LINES ? ", ...\n" : "\n"));
         }

@@ -21,7 +21,10 @@ public final class ScoreTable {
     /** Formats the same for predictions whose labels say what cleaning removes. */
     static String ofRemovals(Evaluation evaluation) {
         return of(
-                evaluation, "How well cleaning follows each label, if what it removes counts as predicted spam", "F1");
+                evaluation,
+                "In these tables, a row counts as predicted spam only if cleaning removes it.\n"
+                        + "How well cleaning follows each label",
+                "F1");
     }
 
     private static String of(Evaluation evaluation, String heading, String f1) {

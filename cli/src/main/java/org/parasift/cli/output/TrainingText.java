@@ -100,7 +100,7 @@ public final class TrainingText {
                 + (leftOut == 0
                         ? ""
                         : "left out  " + Figures.count(leftOut, "spam paragraph")
-                                + " whose wording is that of the story, such as an appended article\n");
+                                + " too similar to story text to be learned safely\n");
     }
 
     private static String data(TrainRun.Result result, Path from) {
@@ -177,9 +177,7 @@ public final class TrainingText {
     /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
     public static String nextCommand(TrainRun.Result result, List<String> options) {
         String first = nextCommand(commandFor(result), result.modelFile(), options);
-        boolean alsoCleans = result.corpus().plain()
-                && (result.model().link() == Link.EITHER
-                        || !result.model().policy().dropLabel().equals("spam"));
+        boolean alsoCleans = result.corpus().plain() && result.model().link() == Link.EITHER;
         return alsoCleans ? first + nextCommand("clean", result.modelFile()) : first;
     }
 

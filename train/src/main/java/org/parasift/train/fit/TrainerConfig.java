@@ -66,6 +66,7 @@ public final class TrainerConfig {
     /** Wraps a trainer that a program has created. It fits one model at a time, each from an invocation count of 0. */
     public static TrainerConfig of(Trainer<Label> trainer) {
         Objects.requireNonNull(trainer, "trainer");
+        silenceLogging();
         return new TrainerConfig(Path.of("instance"), () -> trainer);
     }
 
@@ -79,14 +80,17 @@ public final class TrainerConfig {
             String found = Files.exists(file) ? "unsupported file type" : "no such file";
             throw invalid(file, found, "an OLCUT configuration ending in .xml or .json");
         }
-        // Tribuo and OLCUT log every epoch and print a stack trace before they throw. Keep any level that is already
-        // set.
-        LOGGERS.stream().filter(logger -> logger.getLevel() == null).forEach(logger -> logger.setLevel(Level.OFF));
+        silenceLogging();
         ConfigurationManager.addFileFormatFactory(new JsonConfigFactory());
         try (ConfigurationManager manager = open(file)) {
             String component = findTrainer(file, manager);
             return new TrainerConfig(file, () -> newTrainer(file, component));
         }
+    }
+
+    /** Tribuo and OLCUT log every epoch, and print a stack trace before they throw. Any level that is already set stays. */
+    private static void silenceLogging() {
+        LOGGERS.stream().filter(logger -> logger.getLevel() == null).forEach(logger -> logger.setLevel(Level.OFF));
     }
 
     private static ConfigurationManager open(Path file) {

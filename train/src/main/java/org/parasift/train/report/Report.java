@@ -99,6 +99,7 @@ public record Report(
                 .and("heldOut", split.isPresent())
                 .and("scored", rows(predictions.size()) + articles)
                 .and("dropLabel", policy.dropLabel())
+                .and("scoresRemovals", !scoresLabels() && removals().isPresent())
                 .and("drop", policy.drop())
                 .and("review", policy.review() < policy.drop() ? policy.review() : "")
                 .and("summary", new SummarySection(this, existingModel()).view().and("warnings", warnings))

@@ -171,7 +171,7 @@ public final class CompareCommand extends BaseCommand {
         ObjectNode figures = comparison.toJson();
         String unfair = seen(first.manifest(), "A", texts, figures) + seen(second.manifest(), "B", texts, figures);
         String sentence = conclude(comparison, unfair, figures);
-        json.write(console, text(texts, comparison, Optional.empty(), "", List.of()) + sentence + "\n", () -> figures);
+        json.write(console, text(texts, comparison, Optional.empty(), List.of()) + sentence + "\n", () -> figures);
     }
 
     private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
@@ -221,7 +221,7 @@ public final class CompareCommand extends BaseCommand {
         }
         String sentence = conclude(comparison, unfair, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
-        json.write(console, text(corpus, comparison, story, names.story(), leftOut) + sentence + "\n", () -> figures);
+        json.write(console, names.inReport(text(corpus, comparison, story, leftOut)) + sentence + "\n", () -> figures);
     }
 
     /** If a news model is compared, finds which of the data's two labels is spam: by their names, or as either model says. */
@@ -240,7 +240,7 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private static Model withLabels(Model model, CleaningLabels pair) {
-        return FineTuner.supports(model) && !model.labels().equals(pair.sorted()) ? pair.fitting(model) : model;
+        return FineTuner.supports(model) && !model.labels().equals(pair.sorted()) ? pair.named(model) : model;
     }
 
     /** Returns the conclusion, and corrects that in the JSON if the comparison is unfair. */
@@ -263,19 +263,14 @@ public final class CompareCommand extends BaseCommand {
         return "A         " + a + "\nB         " + b + "\ndata      " + dataName;
     }
 
-    private String text(
-            Corpus corpus,
-            PairedComparison comparison,
-            Optional<StoryLoss> story,
-            String storyLabel,
-            List<String> leftOut) {
+    private String text(Corpus corpus, PairedComparison comparison, Optional<StoryLoss> story, List<String> leftOut) {
         return header(corpus.name()) + ": "
                 + Figures.count(comparison.rows(), corpus.plain() ? "text" : "paragraph")
                 + (corpus.plain() ? "" : " in " + Figures.count(comparison.articles(), "article"))
                 + independent(comparison)
                 + "\n"
                 + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn("either model", leftOut) + "\n") + "\n"
-                + ComparisonText.figures(comparison, story, storyLabel, "A", "B");
+                + ComparisonText.figures(comparison, story, "A", "B");
     }
 
     private static String independent(PairedComparison comparison) {

@@ -30,6 +30,7 @@ import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.eval.Tuning;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -197,8 +198,10 @@ public final class TuneCommand extends BaseCommand {
             ModelOption.write(console, model.keepingMarkup(tuned), output);
             wrote = output.toString();
         }
-        String text = TuningText.of(corpus, evaluation, tuning, own.isPresent(), known)
-                + TuningText.alternatives(best, byArticle) + "wrote     " + wrote + "\n";
+        String text = CleaningLabels.of(old)
+                        .inReport(TuningText.of(corpus, evaluation, tuning, own.isPresent(), known)
+                                + TuningText.alternatives(best, byArticle))
+                + "wrote     " + wrote + "\n";
         if (modelOut) {
             console.say(text.stripTrailing());
         } else {

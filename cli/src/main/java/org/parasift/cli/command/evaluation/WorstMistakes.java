@@ -61,7 +61,7 @@ final class WorstMistakes {
             return "";
         }
         StringBuilder text = new StringBuilder("\nThe worst mistakes (" + Math.min(SHOWN, all.size()) + " of "
-                + Figures.grouped(all.size()) + "), with the probability of the label\n");
+                + Figures.grouped(all.size()) + "), with the model's probabilities\n");
         all.stream()
                 .limit(SHOWN)
                 .forEach(one -> text.append(

@@ -16,7 +16,6 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.internal.LabelAgreementText;
-import org.parasift.cli.label.LabelFile;
 import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.TrainingText;
@@ -66,7 +65,7 @@ public final class AdaptCommand extends BaseCommand {
     private List<String> unlabelled = new ArrayList<>();
 
     @Mixin
-    private final ModelOption model = new ModelOption();
+    private final ModelOption model = new ModelOption().forLabelledData();
 
     @Option(
             names = {"-o", "--output"},
@@ -89,8 +88,6 @@ public final class AdaptCommand extends BaseCommand {
     protected void run() throws IOException {
         Path to = Objects.requireNonNull(output);
         Model read = model.readNews(console);
-        CleaningLabels names = CleaningLabels.of(read);
-        Model old = CleaningLabels.STANDARD.named(read);
         List<RawArticle> crawl = labels == null
                 ? UnlabelledArticles.readWhereApplicable(console, unlabelled, columns.readOptions())
                 : UnlabelledArticles.read(console, unlabelled, columns);
@@ -99,7 +96,17 @@ public final class AdaptCommand extends BaseCommand {
             String found = Figures.count(articles.size(), "article");
             throw new InputException(String.join(", ", unlabelled), 0, found, MIN_ARTICLES + " or more");
         }
-        Corpus labelled = labels == null ? Corpus.EMPTY : standard(columns.read(console, labels), read);
+        Corpus given = labels == null ? Corpus.EMPTY : columns.read(console, labels);
+        given.requireArticles();
+        Model start = model.forLabels(read, given, console);
+        Corpus spelled = given.spelledLike(start.labels());
+        spelled.requireLabels(start.labels(), "the model", "; --drop-label says which of two other labels is spam");
+        Corpus labelled = CleaningLabels.of(start).standard(spelled);
+        // The labelling page writes the standard labels, which must not rename a model.
+        CleaningLabels names = CleaningLabels.of(start).equals(CleaningLabels.STANDARD)
+                ? CleaningLabels.of(read)
+                : CleaningLabels.of(start);
+        Model old = CleaningLabels.STANDARD.named(start);
         SiteAdapter site = new SiteAdapter(
                 old, articles, crawl.stream().map(RawArticle::site).toList());
         Adaptation adapted = Adaptation.of(site, labelled, seed);
@@ -130,18 +137,7 @@ public final class AdaptCommand extends BaseCommand {
             text.append("wrote     ").append(toOut ? "standard output" : to).append('\n');
             text.append(toOut ? "" : TrainingText.nextCommand("clean", to));
         }
-        console.describe(text, toOut);
-    }
-
-    /** Accepts the model's own labels, and also on-topic and spam, which the labelling page writes. */
-    private static Corpus standard(Corpus given, Model model) {
-        given.requireArticles();
-        Corpus spelled = given.spelledLike(model.labels());
-        if (!model.labels().containsAll(spelled.labels()) && LabelFile.LABELS.containsAll(given.labels())) {
-            return given;
-        }
-        spelled.requireLabels(model.labels(), "the model", "");
-        return CleaningLabels.of(model).standard(spelled);
+        console.describe(names.inReport(text.toString()), toOut);
     }
 
     private static Optional<String> objection(AdaptationEffect effect) {

@@ -1,6 +1,7 @@
 package org.parasift.cli.command.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -68,7 +69,11 @@ class LabelNamesCommandsTest {
         Training.of(table).dropLabels("drop").run().save(folder.resolve("java.psm"));
 
         assertThat(train.succeeded().out())
-                .contains("method    fine-tuning", "label F1  spam F1  keep recall", "topic     no filter")
+                .contains(
+                        "method    fine-tuning",
+                        "label F1  spam F1  keep recall",
+                        "topic     no filter",
+                        "compared with built-in --any-topic")
                 .doesNotContain("on-topic");
         assertThat(report).content().contains("of the rows labelled <b>drop</b>");
         assertThat(folder.resolve("java.psm")).hasSameBinaryContentAs(model);
@@ -81,6 +86,19 @@ class LabelNamesCommandsTest {
                 .doesNotContain("never seen");
         assertThat(folder.resolve("log.jsonl")).content().contains("\"drop\"").doesNotContain("\"spam\"");
         assertThat(run("compare", "built-in", model, test).succeeded().out()).contains("\nspam F1 ", "\nkeep recall ");
+        // Other names do not change what the built-in model scores.
+        assertThat(json(run("compare", "built-in", model, test, "--json=-").out())
+                        .at("/f1/a")
+                        .asDouble())
+                .isCloseTo(
+                        json(run("evaluate", EXAMPLES.resolve("paragraphs-test.csv"), "--json=-")
+                                        .out())
+                                .at("/decisions/f1")
+                                .asDouble(),
+                        within(1e-6));
+        assertThat(run("tune", test, "-m", model, "--min-kept=0.8").out())
+                .contains("keep recall")
+                .doesNotContain("on-topic recall");
         assertThat(run("evaluate", EXAMPLES.resolve("paragraphs-test.csv"), "-m", model)
                         .code())
                 .isZero();
@@ -111,6 +129,9 @@ class LabelNamesCommandsTest {
         run("adapt", articles, "--unlabelled", articles, "-m", model, "--anyway", "-o", adapted)
                 .succeeded();
         assertThat(ModelFile.read(adapted).labels()).isEqualTo(List.of("junk", "news"));
+        run("adapt", articles, "--unlabelled", articles, "--drop-label=junk", "--anyway", "-o", adapted)
+                .succeeded();
         assertThat(ModelFile.read(adapted).dropLabels()).containsExactly("junk");
+        assertThat(ModelFile.read(adapted).judgesSubject()).isFalse();
     }
 }

@@ -60,7 +60,8 @@ public record Route(Method method, String reason, Optional<CleaningLabels> label
             return new Route(Method.TRIBUO, "Tribuo alone, because the model is saved in Tribuo's format", pair);
         }
         if (options.scratchOption.isPresent()) {
-            return new Route(Method.FROM_SCRATCH, "from scratch, because of " + options.scratchOption.get(), pair);
+            return new Route(
+                    Method.FROM_SCRATCH, "from scratch, because of the option " + options.scratchOption.get(), pair);
         }
         if (pair.isPresent()) {
             return new Route(Method.FINE_TUNING, reasonForFineTuning(pair.get()), pair);

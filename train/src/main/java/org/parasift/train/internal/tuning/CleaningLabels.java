@@ -54,6 +54,11 @@ public record CleaningLabels(LabelNames names) {
         return names.reordered(List.of(story(), spam()));
     }
 
+    /** Puts the story's label into the name of its recall, in a report about a model with these labels. */
+    public String inReport(String text) {
+        return text.replace("on-topic recall", story() + " recall");
+    }
+
     /** Returns a news model as it applies to data with these labels: it has the topic filter only if they allow it. */
     public Model fitting(Model model) {
         return named(isAboutGeopolitics() ? model : model.anySubject());
