@@ -157,7 +157,10 @@ final class ModelSections {
         });
         out.optional("RULE", labelRules(model), LabelRules::write);
         if (!named.labelNames().isStandard()) {
-            out.section("ALIA", named.labelNames()::write);
+            out.section("ALIA", to -> {
+                to.writeText(named.labelNames().story());
+                to.writeText(named.labelNames().spam());
+            });
         }
         out.section("MANI", to -> to.writeMap(model.manifest(), to::writeText, to::writeText));
         out.section("NAME", to -> to.writeMap(model.names(), to::writeLong, to::writeText));
@@ -277,7 +280,11 @@ final class ModelSections {
                 file.required("NAME", ModelSections::readNames),
                 file.required("GOLD", from -> SelfCheck.readAll(from, labels)),
                 file.optional("RULE", LabelRules::read).orElse(LabelRules.NONE),
-                file.optional("ALIA", LabelNames::read).orElse(LabelNames.STANDARD));
+                file.optional("ALIA", ModelSections::readLabelNames).orElse(LabelNames.STANDARD));
+    }
+
+    private static LabelNames readLabelNames(ModelReader from) {
+        return new LabelNames(from.readText("name of on-topic"), from.readText("name of spam"));
     }
 
     private static DecisionPolicy readPolicy(ModelReader from) {

@@ -212,6 +212,7 @@ public final class Training {
      *
      * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public TrainingOptions options() {
         return options;
     }

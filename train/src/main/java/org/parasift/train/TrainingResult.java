@@ -104,6 +104,7 @@ public final class TrainingResult {
      *
      * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public RunDetails details() {
         return details;
     }

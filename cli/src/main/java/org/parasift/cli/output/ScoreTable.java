@@ -21,10 +21,7 @@ public final class ScoreTable {
     /** Formats the same for predictions whose labels say what cleaning removes. */
     static String ofRemovals(Evaluation evaluation) {
         return of(
-                evaluation,
-                "In these tables, a row counts as predicted spam only if cleaning removes it.\n"
-                        + "How well cleaning follows each label",
-                "F1");
+                evaluation, "How well cleaning follows each label; in all tables, predicted spam means removed", "F1");
     }
 
     private static String of(Evaluation evaluation, String heading, String f1) {

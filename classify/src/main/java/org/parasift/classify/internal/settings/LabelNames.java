@@ -1,9 +1,6 @@
 package org.parasift.classify.internal.settings;
 
-import java.io.IOException;
 import java.util.List;
-import org.parasift.classify.internal.format.ModelReader;
-import org.parasift.classify.internal.format.ModelWriter;
 
 /**
  * The names that a model shows for its labels {@code on-topic} and {@code spam}.
@@ -58,14 +55,5 @@ public record LabelNames(String story, String spam) {
 
     private boolean isReversed() {
         return story.compareTo(spam) > 0;
-    }
-
-    public void write(ModelWriter to) throws IOException {
-        to.writeText(story);
-        to.writeText(spam);
-    }
-
-    public static LabelNames read(ModelReader from) {
-        return new LabelNames(from.readText("name of on-topic"), from.readText("name of spam"));
     }
 }

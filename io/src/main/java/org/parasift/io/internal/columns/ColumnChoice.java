@@ -62,7 +62,7 @@ public final class ColumnChoice {
         named.flatMap(text -> survey.find(Field.LABEL, columns())).ifPresent(label -> checkLabel(survey, label));
         if (request.asksForArticles()
                 && lacksParagraphNumbers()
-                && (survey.rows() == 1 || file.isStreamStart() ? first.isOneLine() : articlesRecur(survey))) {
+                && ((survey.rows() == 1 || file.isStreamStart()) ? first.isOneLine() : articlesRecur(survey))) {
             changes.put(Field.PARAGRAPH, "");
         }
     }
