@@ -65,6 +65,7 @@ record SummarySection(ReportData report, Optional<BaseComparison> existing) {
     private static View existingModel(BaseComparison comparison) {
         return View.of("name", comparison.name())
                 .and("score", NumberFormats.score(comparison.base().f1()))
+                .and("trained", NumberFormats.score(comparison.trained().f1()))
                 .and("lost", NumberFormats.percent(1 - comparison.base().kept()))
                 .unlessZero("known", comparison.knownArticles());
     }

@@ -75,7 +75,7 @@ class LabelNamesCommandsTest {
                         "topic     no filter",
                         "compared with built-in --any-topic")
                 .doesNotContain("on-topic");
-        assertThat(report).content().contains("of the rows labelled <b>drop</b>");
+        assertThat(report).content().contains("of the rows labelled <b>drop</b>", " instead of 0.");
         assertThat(folder.resolve("java.psm")).hasSameBinaryContentAs(model);
         assertThat(json(Files.readString(folder.resolve("own.metrics.json"))).fieldNames())
                 .toIterable()
