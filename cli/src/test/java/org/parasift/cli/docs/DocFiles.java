@@ -48,6 +48,11 @@ public final class DocFiles {
         List<String> headerless = new ArrayList<>(sections.subList(1, sections.size()));
         headerless.replaceAll(row -> row.replaceFirst(",", "\t"));
         Files.write(here.resolve("messages.tsv"), headerless);
+        Files.writeString(
+                here.resolve("news-and-junk.csv"),
+                Files.readString(docExamples.resolve("paragraphs.csv"))
+                        .replace("\non-topic,", "\nnews,")
+                        .replace("\nspam,", "\njunk,"));
         Path crawl = Files.createDirectory(here.resolve("crawl"));
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {
