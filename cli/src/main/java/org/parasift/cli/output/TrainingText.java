@@ -83,7 +83,7 @@ public final class TrainingText {
 
     private static String of(FineTuningText text, Path from, boolean toFile, boolean isBrief) throws IOException {
         TrainRun.Result result = text.run().training();
-        return (isBrief ? rows(result, from) + "\n" : data(result, from) + text.scores())
+        return (isBrief ? rows(result, from) : data(result, from) + text.scores())
                 + text.candidates()
                 + fineTuning(result.model())
                 + text.leftOutRows()

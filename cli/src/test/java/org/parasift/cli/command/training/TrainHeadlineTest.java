@@ -26,7 +26,7 @@ class TrainHeadlineTest {
     void theResultOfFineTuningFitsOnOneScreenAndAPipeGetsAllScores() {
         Path model = root.resolve("own.psm");
         String shown = train(OUTPUT, "", Run.SEEDS, "-o", model).out();
-        assertThat(shown.lines()).hasSizeLessThanOrEqualTo(20);
+        assertThat(shown.lines()).hasSizeLessThan(20);
         assertThat(shown)
                 .containsPattern("\nfine-tuned +1.000 +1.000\nfrom scratch +" + SCORE + " +" + SCORE + "\nbuilt-in ")
                 .contains("chosen    fine-tuned: its spam F1 is higher than from scratch\n")
