@@ -40,7 +40,7 @@ import org.tribuo.classification.Label;
  *
  * <ul>
  *   <li>Two labels for story and spam fine-tune the built-in model, so that the result can clean articles. They are {@code
- *       spam} beside {@code on-topic} or {@code geopolitics}, or any two of which {@link #dropLabels} names one.
+ *       spam} and either {@code on-topic} or {@code geopolitics}, or any two of which {@link #dropLabels} names one.
  *   <li>Other labels give a linear model from scratch, whose settings are selected by cross-validation.
  * </ul>
  *

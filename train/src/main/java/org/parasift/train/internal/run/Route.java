@@ -17,7 +17,7 @@ import org.parasift.train.internal.tuning.CleaningLabels;
  * a model that stays in Tribuo's format                      TRIBUO
  * an option that rules out fine-tuning                       FROM_SCRATCH
  * two labels, of which one is to be dropped                  FINE_TUNING
- * spam beside on-topic or geopolitics                        FINE_TUNING
+ * spam and either on-topic or geopolitics                    FINE_TUNING
  * the two labels of a starting model that the user names     FINE_TUNING
  * any other labels                                           FROM_SCRATCH
  * </pre>

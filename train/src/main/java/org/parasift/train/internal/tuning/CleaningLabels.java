@@ -21,7 +21,7 @@ public record CleaningLabels(LabelNames names) {
     /** The names that say that the story is about geopolitics. */
     private static final List<String> GEOPOLITICS = List.of("on-topic", "geopolitics");
 
-    /** Finds the roles of two labels: one is to be dropped, or is {@code spam} beside a name for geopolitics. */
+    /** Finds the roles of two labels: one is to be dropped, or one is {@code spam} and the other names geopolitics. */
     public static Optional<CleaningLabels> of(List<String> labels, List<String> dropLabels) {
         String spam = dropLabels.isEmpty() ? LabelNames.STANDARD.spam() : dropLabels.get(0);
         if (labels.size() != 2 || !labels.contains(spam)) {
