@@ -255,16 +255,15 @@ class ParasiftIT {
     void twoProcessesCannotWriteTheSameFile() throws Exception {
         Path out = here.resolve("same.csv");
         Process first = start(here.resolve("nothing"), "classify", "-", "--from", "jsonl", "-o", out.toString());
-        // The output is opened after the first record, which decides the columns.
-        first.getOutputStream().write(record(1).getBytes(StandardCharsets.UTF_8));
-        first.getOutputStream().flush();
         for (int i = 0; i < 600 && !Files.exists(here.resolve("same.csv.partial")); i++) {
             Thread.sleep(50);
         }
         Run second = shell("echo Follow us | '" + LAUNCHER + "' classify - -o '" + out + "'");
         assertThat(second.code()).isEqualTo(1);
         assertThat(second.err()).isEqualTo("parasift: " + out + ": another run is writing it\n");
-        first.getOutputStream().close();
+        try (OutputStream in = first.getOutputStream()) {
+            in.write(record(1).getBytes(StandardCharsets.UTF_8));
+        }
         assertThat(first.waitFor()).isZero();
         assertThat(out).content().hasLineCount(3);
     }

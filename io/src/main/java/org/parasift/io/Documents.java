@@ -19,6 +19,8 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.ColumnSelector;
+import org.parasift.io.internal.columns.TextCheck;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
 import org.parasift.io.internal.read.ExportScan;
@@ -33,7 +35,8 @@ import org.parasift.train.io.TableRow;
 /**
  * Iterates over the records of files, folders and standard input, in the order given. Folders are read recursively,
  * sorted by path. Files are opened lazily, so the input may be larger than memory. A record or file that cannot be read
- * is returned as a {@link Document.Failed}, and reading continues. Not thread-safe.
+ * is returned as a {@link Document.Failed}, and reading continues. Columns are selected by name; {@link #notices} warns if the
+ * text column holds ids, numbers or nothing. Not thread-safe.
  */
 public final class Documents implements Iterator<Document>, Closeable {
     /** The file name that means standard input. */
@@ -50,6 +53,8 @@ public final class Documents implements Iterator<Document>, Closeable {
     private long replaced;
     private Optional<TableRow.Header> header = Optional.empty();
     private final Notices notices;
+    private ColumnSelector columns = ColumnSelector.BY_NAME;
+    private TextCheck texts = new TextCheck();
 
     /** Opens files that are not on the default file system. */
     @FunctionalInterface
@@ -133,6 +138,18 @@ public final class Documents implements Iterator<Document>, Closeable {
         return FolderFiles.isIgnored(name);
     }
 
+    /**
+     * Lets the command line choose the columns of each input. Not public API.
+     *
+     * @param selector is asked whenever an input is opened
+     * @return these records
+     * @hidden
+     */
+    public Documents selectingColumns(ColumnSelector selector) {
+        columns = selector;
+        return this;
+    }
+
     /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
     boolean hasExportAhead() {
         return ExportScan.anyAmong(sources, options);
@@ -166,6 +183,8 @@ public final class Documents implements Iterator<Document>, Closeable {
             Document next = reader.next();
             if (next == null) {
                 finish();
+            } else {
+                texts.add(next);
             }
             return next instanceof Document.Text text && !source.folder().isEmpty()
                     ? new Document.Text(text.id(), text.article(), text.origin().in(source.folder()))
@@ -197,6 +216,10 @@ public final class Documents implements Iterator<Document>, Closeable {
         if (done != null) {
             replaced += done.replaced();
             notices.addAll(done.notices);
+            // The later parts of a file say nothing about the whole column.
+            if (options.firstLine() == 1 && !columns.hasWarned(source.name())) {
+                texts.report(InputFiles.shown(source.name()), notices);
+            }
             blank = done.blank();
             header = done.header();
             done.close();
@@ -207,7 +230,9 @@ public final class Documents implements Iterator<Document>, Closeable {
         String name = source.name();
         InputStream raw = files.open(name);
         try {
-            return DocumentReaders.open(share.counted(raw, name), source, options, blank, share.mayBlock(name));
+            texts = new TextCheck();
+            ColumnSelector.Selection input = columns.select(name, share.counted(raw, name), options);
+            return DocumentReaders.open(input.bytes(), source, input.options(), blank, share.mayBlock(name));
         } catch (IOException | RuntimeException e) {
             raw.close();
             throw e;

@@ -105,7 +105,12 @@ public class ReadingOptions implements Serializable {
         }
     }
 
-    /** Sets the charset, as if it had been given as an option. */
+    /**
+     * Sets the charset, as if it had been given as an option.
+     *
+     * @deprecated Use {@link ReadOptions#withEncoding}.
+     */
+    @Deprecated(since = "1.0.0")
     protected void selectEncoding(Charset charset) {
         encoding = charset.name();
     }

@@ -1,27 +1,23 @@
 package org.parasift.cli.command.options;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.internal.columns.CommandColumns;
+import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.Console;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
-import org.parasift.io.internal.columns.StreamStart;
-import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.read.LineBatches;
-import org.parasift.train.io.Field;
-import org.parasift.train.io.LookAhead;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -59,8 +55,8 @@ public final class InputOptions extends ArticleOptions {
     private boolean interactive;
     private boolean markdown;
 
-    /** Standard input, once its start has been examined. */
-    private transient @Nullable LookAhead examined;
+    /** Null if the columns are selected by name alone. */
+    private transient @Nullable InputColumns columns;
 
     /** Sets whether HTML is read with the structure that Markdown output requires. */
     public void readForMarkdown(boolean value) {
@@ -73,37 +69,28 @@ public final class InputOptions extends ArticleOptions {
         emptyRows = true;
     }
 
-    /** Selects the columns by the values of the first rows. */
+    /** Selects the columns by the values of the first rows. A stream is not examined until it is read. */
     public void selectColumns(CommandSpec command, Console console) throws IOException {
         selectColumns(Map.of(), command, console);
     }
 
     /** Also selects the training columns that a manifest lists, if the input has them and the command names no others. */
     public void selectColumns(Map<String, String> manifest, CommandSpec command, Console console) throws IOException {
-        if (!InputTables.mayHaveColumns(from())) {
-            return;
-        }
-        Map<Field, String> requested = Map.of(Field.TEXT, text, Field.ARTICLE, article(), Field.PARAGRAPH, paragraph());
-        CommandColumns columns = new CommandColumns(manifest, command, requested);
-        List<TableSource> tables = new ArrayList<>(InputTables.files(names(), readOptions()));
-        if (names().contains(Documents.STANDARD_INPUT)) {
-            boolean mayHaveHeader = !columns.isNumbered() && !from().equals(Optional.of(Format.JSONL));
-            LookAhead in = StreamStart.of(console.in(), mayHaveHeader);
-            examined = in;
-            tables.add(InputTables.of("standard input", () -> new ByteArrayInputStream(in.head()), readOptions())
-                    .asStreamStart());
-        }
-        select(columns.select(tables, console));
-        columns.encoding(tables, console).ifPresent(this::selectEncoding);
+        ReadOptions requested = super.readOptions();
+        columns = new InputColumns(
+                new CommandColumns(manifest, command, requested),
+                InputTables.files(names(), readOptions()),
+                requested,
+                this::complete,
+                console);
     }
 
     /** Adds its article to each {@linkplain #readWholeRecords whole record} that is a paragraph. */
     public void readContext() throws IOException {
         // Other input keeps its options, which are part of the checkpoint of an interrupted run.
-        inContext = !article().isEmpty()
-                && (joined()
-                        || InputTables.mayHaveParagraphRows(
-                                names(), super.readOptions().withRowsInContext(true)));
+        ReadOptions options = selected();
+        inContext = !options.article().isEmpty()
+                && (options.joined() || InputTables.mayHaveParagraphRows(names(), options.withRowsInContext(true)));
     }
 
     /** Reads the rows of a pipe without their context, so that each can be answered before the next is written. */
@@ -115,20 +102,32 @@ public final class InputOptions extends ArticleOptions {
 
     /** Returns standard input from its first byte. */
     public InputStream standardInput(Console console) {
-        return examined == null ? console.in() : examined;
+        return console.in();
+    }
+
+    /** Identifies the columns that were selected for an input after {@link #text} had described the run. */
+    public String changesIn(String name) {
+        return columns == null ? "" : columns.changesIn(name);
     }
 
     @Override
     public ReadOptions readOptions() {
-        ReadOptions options = super.readOptions()
-                .withLargestRatio(Math.max(1, largestRatio))
+        return complete(selected());
+    }
+
+    private ReadOptions selected() {
+        return columns == null ? super.readOptions() : columns.forFiles();
+    }
+
+    private ReadOptions complete(ReadOptions selected) {
+        ReadOptions options = selected.withLargestRatio(Math.max(1, largestRatio))
                 .withEmptyRows(emptyRows)
                 .withMarkdown(markdown);
         if (!onePerRecord) {
             return options;
         }
         ReadOptions rows = options.withWhole(true).withBlankRows(true);
-        return inContext
+        return inContext && !rows.article().isEmpty()
                 ? rows.withJoined(true).withRowsInContext(true).withInteractive(interactive)
                 : rows.withArticle("");
     }
@@ -149,7 +148,13 @@ public final class InputOptions extends ArticleOptions {
     }
 
     public Documents open(Console console) throws IOException {
-        return Documents.open(names(), readOptions(), standardInput(console));
+        return open(standardInput(console));
+    }
+
+    /** Opens the inputs with another stream as standard input. */
+    public Documents open(InputStream standardInput) throws IOException {
+        return Documents.open(names(), readOptions(), standardInput)
+                .selectingColumns(columns == null ? ColumnSelector.UNCHECKED : columns);
     }
 
     public boolean isLines() {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.Console;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
@@ -66,7 +67,7 @@ public final class UnlabelledArticles {
 
     private static void addTo(List<RawArticle> articles, Console console, List<String> names, ReadOptions options)
             throws IOException {
-        try (Documents documents = Documents.open(names, options.withJoined(true), console.in())) {
+        try (Documents documents = InputColumns.open(names, options.withJoined(true), console)) {
             read(console, documents, false, text -> articles.add(article(text, articles.size())));
         }
     }

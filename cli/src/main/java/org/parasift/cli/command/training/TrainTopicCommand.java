@@ -13,6 +13,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
+import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.features.VectorTable;
 import org.parasift.io.Documents;
@@ -163,7 +164,7 @@ public final class TrainTopicCommand extends BaseCommand {
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
         ReadOptions options = columns.readOptions().withJoined(true);
-        try (Documents documents = Documents.open(List.of(source), options, console.in())) {
+        try (Documents documents = InputColumns.open(List.of(source), options, console)) {
             UnlabelledArticles.read(
                     console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));
         }

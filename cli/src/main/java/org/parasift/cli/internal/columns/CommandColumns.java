@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnChoice;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.SharedChoice;
@@ -35,18 +36,30 @@ public final class CommandColumns {
                 && !isGiven(command, "--encoding");
     }
 
+    /** Requests the columns of unlabelled input. */
+    public CommandColumns(Map<String, String> manifest, CommandSpec command, ReadOptions options) {
+        this(manifest, command, ColumnRequest.columnsOf(options));
+    }
+
+    /** Requests them without knowing the command, so that only a text column other than the default counts as given. */
+    CommandColumns(ReadOptions options) {
+        Set<Field> given = options.text().equals(Field.TEXT.usual()) ? Set.of() : Set.of(Field.TEXT);
+        this.request = new ColumnRequest(ColumnRequest.columnsOf(options), given, Map.of());
+        this.western = false;
+    }
+
     private static boolean isGiven(CommandSpec command, String option) {
         return command.commandLine() != null
                 && command.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     /** Returns whether a table may begin with a record instead of a header. */
-    public boolean isNumbered() {
+    boolean isNumbered() {
         return request.isNumbered();
     }
 
     /** Returns and reports the charset of the training run if all files seem to have it. Only one can be recognized. */
-    public Optional<Charset> encoding(List<TableSource> files, Console console) {
+    Optional<Charset> encoding(List<TableSource> files, Console console) {
         if (!western || files.isEmpty() || !files.stream().allMatch(TableSource::seemsWestern)) {
             return Optional.empty();
         }
@@ -56,10 +69,7 @@ public final class CommandColumns {
     }
 
     /** Returns and reports the columns to read instead of the requested ones. They apply to all files. */
-    public Map<Field, String> select(List<TableSource> files, Console console) {
-        if (files.isEmpty()) {
-            return Map.of();
-        }
+    SharedChoice select(List<TableSource> files, Console console) {
         SharedChoice choice = SharedChoice.of(files, request);
         if (!choice.recorded().isEmpty()) {
             console.complain(files.get(0).name() + ": read like the model's training data, with "
@@ -71,7 +81,7 @@ public final class CommandColumns {
                     + InputException.quote(label) + ", which this file lacks");
         }
         choice.notes().forEach(console::complain);
-        return choice.changes();
+        return choice;
     }
 
     /** Returns the options that select some columns. */

@@ -89,7 +89,7 @@ public final class LabelledInput {
             requested.remove(Field.PARAGRAPH); // texts with several labels are never joined into articles
         }
         CommandColumns columns = new CommandColumns(manifest, command, requested);
-        plan = plan.with(columns.select(List.of(source), console));
+        plan = plan.with(columns.select(List.of(source), console).changes());
         plan = columns.encoding(List.of(source), console)
                 .map(plan::withEncoding)
                 .orElse(plan);

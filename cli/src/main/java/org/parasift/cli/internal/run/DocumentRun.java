@@ -74,7 +74,7 @@ public final class DocumentRun {
     private boolean replacesInput;
     private boolean hasExport;
 
-    /** The position of the last readable record and the hash of its id. */
+    /** The position of the last readable record, the hash of its id, and any columns that its stream changed. */
     private String landmark = "";
 
     /**
@@ -291,7 +291,8 @@ public final class DocumentRun {
             rescued.add(document.id());
         }
         if (document instanceof Document.Text text) {
-            landmark = records + " " + text.id().hashCode();
+            landmark = records + " " + text.id().hashCode()
+                    + input.changesIn(text.origin().file());
             observer.accept(text);
             if (text.origin().format() == Format.TEXT) {
                 layouts.merge(Layout.of(text.article()), 1L, Long::sum);

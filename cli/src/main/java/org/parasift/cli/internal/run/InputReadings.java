@@ -88,8 +88,7 @@ public final class InputReadings implements Closeable {
             return new Replay(recording);
         }
         boolean spools = repeated && input.names().contains(Documents.STANDARD_INPUT);
-        return new Parsing(
-                Documents.open(input.names(), input.readOptions(), spools ? spooled() : input.standardInput(console)));
+        return new Parsing(input.open(spools ? spooled() : input.standardInput(console)));
     }
 
     private InputStream spooled() throws IOException {

@@ -3,6 +3,7 @@ package org.parasift.io.internal.columns;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 
@@ -19,6 +20,12 @@ public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Fi
         columns = Map.copyOf(columns);
         given = Set.copyOf(given);
         recorded = Map.copyOf(recorded);
+    }
+
+    /** Returns the columns of unlabelled input that a choice may change. */
+    public static Map<Field, String> columnsOf(ReadOptions options) {
+        return Map.of(
+                Field.TEXT, options.text(), Field.ARTICLE, options.article(), Field.PARAGRAPH, options.paragraph());
     }
 
     /** Returns the recorded columns that are read and that the user did not name, in the order of the fields. */

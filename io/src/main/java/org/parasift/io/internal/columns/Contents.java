@@ -15,6 +15,11 @@ enum Contents {
         this.phrase = phrase;
     }
 
+    /** Returns the {@link #phrase} for a column that is read although it holds no texts. */
+    String finding() {
+        return this == NOTHING ? phrase : phrase + ", which are read as texts";
+    }
+
     /** Returns the words that follow the name of a column in a message. */
     String phrase() {
         return phrase;

@@ -1,5 +1,6 @@
 package org.parasift.io.internal.columns;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.train.io.Field;
+import org.parasift.train.io.LookAhead;
 import org.parasift.train.io.Notices;
 
 /** Lists the inputs of a command whose columns can be examined before they are read. */
@@ -21,7 +23,7 @@ public final class InputTables {
             Set.of(Format.HTML, Format.XML, Format.MHTML, Format.DOCX, Format.WARC);
 
     /** The number of files that represent a folder. */
-    private static final int PER_FOLDER = 20;
+    public static final int PER_FOLDER = 20;
 
     private InputTables() {}
 
@@ -38,13 +40,17 @@ public final class InputTables {
                         || files(names, options).stream().anyMatch(file -> file.hasParagraphRows(columns)));
     }
 
-    private static boolean isPipe(String name) {
+    /** Returns whether an input is standard input or anything else that can be read only once. */
+    public static boolean isPipe(String name) {
         return name.equals(InputFiles.STANDARD_INPUT)
                 || !(Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name)));
     }
 
     /** Returns the regular files among the inputs, and the first tables of each folder. */
     public static List<TableSource> files(List<String> names, ReadOptions options) throws IOException {
+        if (!mayHaveColumns(options.format())) {
+            return List.of();
+        }
         List<String> files = new ArrayList<>();
         for (String name : names) {
             if (isPipe(name)) {
@@ -66,6 +72,12 @@ public final class InputTables {
         return files.stream()
                 .map(file -> of(file, () -> Files.newInputStream(Path.of(file)), options))
                 .toList();
+    }
+
+    /** Describes what has arrived of a {@linkplain StreamStart stream}. */
+    public static TableSource ofStream(String name, LookAhead start, ReadOptions options) {
+        return of(InputFiles.shown(name), () -> new ByteArrayInputStream(start.head()), options)
+                .asStreamStart();
     }
 
     /** Describes one input; {@code name} is for messages. */

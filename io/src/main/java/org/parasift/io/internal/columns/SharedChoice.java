@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.Notices;
 
@@ -44,6 +45,18 @@ public record SharedChoice(Map<Field, String> changes, Map<Field, String> record
                 .findFirst()
                 .map(file -> following(file.getKey(), file.getValue(), choices, notes))
                 .orElseGet(() -> new SharedChoice(Map.of(), Map.of(), notes.lines()));
+    }
+
+    /** Returns the options with the changes, as if the user had named these columns. */
+    public ReadOptions applyTo(ReadOptions requested) {
+        String article = changes.getOrDefault(Field.ARTICLE, requested.article());
+        String paragraph = changes.getOrDefault(Field.PARAGRAPH, requested.paragraph());
+        boolean regrouped = !article.equals(requested.article()) || !paragraph.equals(requested.paragraph());
+        return requested
+                .withText(changes.getOrDefault(Field.TEXT, requested.text()))
+                .withArticle(article)
+                .withParagraph(paragraph)
+                .withJoined(requested.joined() || regrouped);
     }
 
     private static SharedChoice following(

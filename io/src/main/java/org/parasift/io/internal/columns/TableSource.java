@@ -49,7 +49,8 @@ public record TableSource(
     /** The number of decompressed bytes that show what the columns hold. */
     public static final int HEAD = 1 << 20;
 
-    private static final int SIGNATURE = 1 << 13;
+    /** The number of bytes that show whether a file {@linkplain #isBinary is binary}. */
+    public static final int SIGNATURE = 1 << 13;
 
     /** Opens the file, which may be compressed, at its start. */
     public interface Bytes {

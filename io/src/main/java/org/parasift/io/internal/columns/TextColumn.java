@@ -22,7 +22,7 @@ import org.parasift.train.io.FieldNames;
  */
 final class TextColumn {
     /** Fewer rows, as at the start of a stream, say little about a column unless its name agrees. */
-    private static final int ENOUGH_ROWS = 5;
+    static final int ENOUGH_ROWS = 5;
 
     private static final FieldNames DEFAULT_NAMES = new FieldNames(Map.of(Field.TEXT, Field.TEXT.usual()));
 
@@ -137,7 +137,7 @@ final class TextColumn {
                 ? named.contents().phrase()
                 : named.isProse() ? "repeats its values" : "has only a word or two per row";
         List<ColumnProfile> others = rivals.stream()
-                .filter(rival -> !rival.equals(replacement) && !isDefault(replacement))
+                .filter(rival -> !rival.name().equals(replacement.name()) && !isDefault(replacement))
                 .filter(rival -> labelled || isStory(rival) || !hasTextName(replacement))
                 .toList();
         return "the text is read from " + quote(replacement.name()) + ", because " + quote(named.name()) + " " + reason
@@ -153,9 +153,8 @@ final class TextColumn {
     Optional<String> noteOnKeeping(boolean labelled) {
         if (named.contents() != Contents.TEXTS) {
             String others = rivals.isEmpty() ? "" : "; the text may be in " + ColumnSurvey.names(rivals);
-            String finding = named.contents() == Contents.NOTHING ? "" : ", which are read as texts";
             return Optional.of("column " + quote(named.name()) + " "
-                            + named.contents().phrase() + finding + others + " (see --text-column)")
+                            + named.contents().finding() + others + " (see --text-column)")
                     .filter(note -> hasEnoughRows() || !rivals.isEmpty());
         }
         List<ColumnProfile> others =

@@ -1,0 +1,104 @@
+package org.parasift.cli.internal.columns;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.parasift.cli.output.Console;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.ColumnSelector;
+import org.parasift.io.internal.columns.InputTables;
+import org.parasift.io.internal.columns.SharedChoice;
+import org.parasift.io.internal.columns.StreamStart;
+import org.parasift.io.internal.columns.TableSource;
+import org.parasift.train.io.LookAhead;
+
+/**
+ * The columns of unlabelled input. Files share theirs, which are chosen at once. Each stream gets its own when its turn comes, so
+ * the output is locked before anything waits for input, and a writer may fill several pipes one after another.
+ */
+public final class InputColumns implements ColumnSelector {
+    private final CommandColumns columns;
+    private final ReadOptions requested;
+    private final UnaryOperator<ReadOptions> complete;
+    private final Console console;
+    private final Choice files;
+    private final Map<String, Choice> streams = new ConcurrentHashMap<>();
+
+    private record Choice(SharedChoice columns, ReadOptions options) {}
+
+    /** Examines the files. {@code complete} adds the command's other options to those that were chosen for a stream. */
+    public InputColumns(
+            CommandColumns columns,
+            List<TableSource> tables,
+            ReadOptions requested,
+            UnaryOperator<ReadOptions> complete,
+            Console console) {
+        this.columns = columns;
+        this.requested = requested;
+        this.complete = complete;
+        this.console = console;
+        this.files = choose(tables);
+    }
+
+    /** Opens articles that accompany a command's main input. A text column other than the default is never replaced. */
+    public static Documents open(List<String> names, ReadOptions options, Console console) throws IOException {
+        InputColumns chosen = new InputColumns(
+                new CommandColumns(options), InputTables.files(names, options), options, same -> same, console);
+        return Documents.open(names, chosen.forFiles(), console.in()).selectingColumns(chosen);
+    }
+
+    private Choice choose(List<TableSource> tables) {
+        SharedChoice choice = columns.select(tables, console);
+        ReadOptions options = choice.applyTo(requested);
+        return new Choice(
+                choice,
+                columns.encoding(tables, console).map(options::withEncoding).orElse(options));
+    }
+
+    /** Returns the requested options with the columns and the charset of the files. */
+    public ReadOptions forFiles() {
+        return files.options();
+    }
+
+    /** Returns whether the user has been told anything about the columns of the files. */
+    public boolean hasNotesOnFiles() {
+        return !files.columns().notes().isEmpty();
+    }
+
+    @Override
+    public Selection select(String name, InputStream bytes, ReadOptions options) {
+        if (!InputTables.isPipe(name) || !InputTables.mayHaveColumns(options.format())) {
+            return new Selection(bytes, options);
+        }
+        boolean mayHaveHeader = !columns.isNumbered() && !options.format().equals(Optional.of(Format.JSONL));
+        LookAhead in = StreamStart.of(bytes, mayHaveHeader);
+        // A command that needs two readings opens a copy of standard input again.
+        if (!name.equals(Documents.STANDARD_INPUT) || !streams.containsKey(name)) {
+            streams.put(name, choose(List.of(InputTables.ofStream(name, in, options))));
+        }
+        return new Selection(in, complete.apply(choiceOf(name).options()));
+    }
+
+    @Override
+    public boolean hasWarned(String name) {
+        return !choiceOf(name).columns().notes().isEmpty();
+    }
+
+    /** Identifies the columns that were changed for a stream, which must match to resume a run. Empty if there are none. */
+    public String changesIn(String name) {
+        Choice stream = streams.get(name);
+        return stream == null || stream.columns().changes().isEmpty()
+                ? ""
+                : " " + stream.columns().changes().toString().hashCode();
+    }
+
+    private Choice choiceOf(String name) {
+        return streams.getOrDefault(name, files);
+    }
+}

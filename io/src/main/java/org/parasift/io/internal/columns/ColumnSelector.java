@@ -1,0 +1,24 @@
+package org.parasift.io.internal.columns;
+
+import java.io.InputStream;
+import org.parasift.io.document.ReadOptions;
+
+/** Lets a command choose the columns of an input at the moment it is opened. A stream cannot be examined any earlier. */
+public interface ColumnSelector {
+    /** Goes by names, and leaves the warning to the {@link TextCheck}. */
+    ColumnSelector BY_NAME = name -> false;
+
+    /** Goes by names without a warning. */
+    ColumnSelector UNCHECKED = name -> true;
+
+    /** An input from its first byte, and the options to read it with. */
+    record Selection(InputStream bytes, ReadOptions options) {}
+
+    /** Returns how to read an input that has just been opened. */
+    default Selection select(String name, InputStream bytes, ReadOptions options) {
+        return new Selection(bytes, options);
+    }
+
+    /** Returns whether the user needs no further warning about the text column of an input. */
+    boolean hasWarned(String name);
+}

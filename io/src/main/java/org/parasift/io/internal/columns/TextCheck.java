@@ -1,0 +1,56 @@
+package org.parasift.io.internal.columns;
+
+import static org.parasift.train.io.MalformedDataException.quote;
+
+import org.parasift.io.document.Document;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+import org.parasift.train.io.Notices;
+import org.parasift.train.io.TableRow;
+
+/**
+ * Warns if the records that were read from one table have ids, numbers or nothing for their texts. It covers what no {@link
+ * ColumnChoice} has seen, such as the later files of a folder, and stops at the first sign of real texts. Not thread-safe.
+ */
+public final class TextCheck {
+    private final ColumnProfile values = new ColumnProfile("");
+    private String column = "";
+    private long records;
+    private boolean holdsTexts;
+
+    /** Examines the next record. Failed records are reported anyway, and formats without columns are ignored. */
+    public void add(Document document) {
+        if (holdsTexts
+                || !(document instanceof Document.Text text)
+                || !TableSource.FORMATS.contains(text.origin().format())) {
+            return;
+        }
+        if (records++ == 0) {
+            column = describeColumn(text);
+        }
+        Article article = text.article();
+        for (Paragraph paragraph : article.paragraphs()) {
+            values.add(article.text(paragraph));
+            if (values.contents() == Contents.TEXTS && (values.isProse() || records >= TextColumn.ENOUGH_ROWS)) {
+                holdsTexts = true;
+                return;
+            }
+        }
+    }
+
+    private static String describeColumn(Document.Text text) {
+        return text.origin().rows().stream()
+                .findFirst()
+                .map(TableRow::header)
+                .filter(header -> header.text() >= 0)
+                .map(header -> "column " + quote(header.selectors().get(header.text())))
+                .orElse("the text field");
+    }
+
+    /** Adds the warning about a file, if there were enough records to tell. */
+    public void report(String file, Notices notices) {
+        if (records >= TextColumn.ENOUGH_ROWS && values.contents() != Contents.TEXTS) {
+            notices.add(column + " " + values.contents().finding() + " (see --text-column)", file);
+        }
+    }
+}
