@@ -3,6 +3,7 @@ package org.parasift.spark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -26,6 +27,8 @@ import org.parasift.cli.internal.LearningSummary;
 import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
+import org.parasift.cli.internal.columns.CommandColumns;
+import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.ReadOptions;
@@ -241,7 +244,14 @@ public final class ClassifyCorpus implements Callable<Integer> {
         Notices notices = new Notices();
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
-        ReadOptions options = articles.readOptions().withMarkdown(markdown.isSet());
+        ReadOptions requested = articles.readOptions().withMarkdown(markdown.isSet());
+        InputColumns columns = new InputColumns(
+                new CommandColumns(Map.of(), Objects.requireNonNull(spec), requested),
+                CorpusTables.first(files, requested, configuration),
+                requested,
+                same -> same,
+                console);
+        ReadOptions options = columns.forFiles();
         String command = (options + " " + partSize + " " + learnTemplates + " " + to + " "
                         + ModelOption.fingerprint(read) + pages.text() + rescue.text() + wholeLines.text()
                         + (spans ? " spans" : "")
@@ -257,6 +267,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         CorpusRun run = new CorpusRun(
                 spark,
                 options,
+                !columns.hasNotesOnFiles(),
                 SharedModel.of(
                         shared,
                         pages,

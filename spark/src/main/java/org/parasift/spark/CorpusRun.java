@@ -52,6 +52,7 @@ final class CorpusRun {
     /**
      * Creates a run.
      *
+     * @param checksTexts whether tasks warn about a text column without texts
      * @param rejects the folder for dropped off-topic articles, or null to leave them in the output
      * @param format {@code parquet} or {@code json}
      * @param folders the folders of the files
@@ -59,6 +60,7 @@ final class CorpusRun {
     CorpusRun(
             SparkSession spark,
             ReadOptions options,
+            boolean checksTexts,
             Broadcast<SharedModel> model,
             CorpusOutput output,
             @Nullable CorpusOutput rejects,
@@ -72,7 +74,7 @@ final class CorpusRun {
         this.rejects = rejects;
         this.format = format;
         this.folders = folders;
-        this.reader = new SliceReader(spark.sparkContext(), options, folders.above());
+        this.reader = new SliceReader(spark.sparkContext(), options, folders.above(), checksTexts);
     }
 
     /**

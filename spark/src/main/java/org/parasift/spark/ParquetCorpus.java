@@ -38,6 +38,7 @@ final class ParquetCorpus {
     private final SparkSession spark;
     private final ReadOptions options;
     private final Folders folders;
+    private final boolean checksTexts;
     /** The columns of each file. */
     private final Map<String, StructType> own = new HashMap<>();
     /** The error of each file that is wholly or partly unreadable. */
@@ -55,6 +56,7 @@ final class ParquetCorpus {
         this.spark = spark;
         this.options = options;
         this.folders = folders;
+        this.checksTexts = reader.checksTexts();
         List<String> files = Slice.filesOf(slices).toList();
         Map<String, ParquetColumns.Kind> kinds = new HashMap<>();
         List<ParquetFooter> footers = List.of();
@@ -158,7 +160,8 @@ final class ParquetCorpus {
             CollectionAccumulator<TaskReport> reports) {
         List<Dataset<Row>> classified = new ArrayList<>();
         tables(slices, all)
-                .forEach((types, rows) -> classified.add(rowMapper(all, types).classified(rows, model, reports)));
+                .forEach((types, rows) ->
+                        classified.add(rowMapper(all, types).classified(rows, checksTexts, model, reports)));
         if (Slice.filesOf(slices).anyMatch(damaged::containsKey)) {
             StructType result = rowMapper(all, all).result();
             Object[] others = new Object[result.length() - 2 - RowClassifier.COLUMNS.length()];

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.spark.api.java.function.MapPartitionsFunction;
 import org.apache.spark.broadcast.Broadcast;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.TextCheck;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.io.internal.read.PageOrigins;
@@ -88,15 +91,28 @@ final class ParquetRows implements Serializable {
         return result;
     }
 
-    /** Returns the rows with their predictions. */
+    /** Returns the rows with their predictions, and reports the files without texts if {@code checksTexts}. */
     Dataset<Row> classified(
-            Dataset<Row> table, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
+            Dataset<Row> table,
+            boolean checksTexts,
+            Broadcast<SharedModel> model,
+            CollectionAccumulator<TaskReport> reports) {
         MapPartitionsFunction<Row, Row> classify = rows -> {
             ClassifiedRows output = new ClassifiedRows(model, reports);
             FieldMarkup markup = new FieldMarkup(options.markdown());
             WrittenText texts = new WrittenText(markup.configure(recordOptions()), output.report.notices);
             NestedText nested = new NestedText(recordOptions());
-            return output.of(rows, row -> output.row(document(row, texts, markup, nested), others(row)), () -> {});
+            Map<String, TextCheck> checks = new TreeMap<>();
+            Function<Row, Row> convert = row -> {
+                Document document = document(row, texts, markup, nested);
+                if (checksTexts) {
+                    checks.computeIfAbsent(row.getString(names.length), file -> new TextCheck())
+                            .add(document);
+                }
+                return output.row(document, others(row));
+            };
+            return output.of(
+                    rows, convert, () -> checks.forEach((file, check) -> check.report(file, output.report.notices)));
         };
         return table.mapPartitions(classify, Encoders.row(result));
     }

@@ -23,6 +23,7 @@ import org.apache.spark.util.SerializableConfiguration;
 import org.apache.spark.util.TaskCompletionListener;
 import org.parasift.io.Documents;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.ColumnSelector;
 
 /** Opens slices on an executor with the command line's readers. */
 final class SliceReader implements Serializable {
@@ -34,6 +35,7 @@ final class SliceReader implements Serializable {
     private final Broadcast<SerializableConfiguration> configuration;
     private final ReadOptions options;
     private final String above;
+    private final boolean checksTexts;
 
     /** The number of attempts per task. */
     private final int attempts;
@@ -42,8 +44,10 @@ final class SliceReader implements Serializable {
      * Creates a reader with the given options.
      *
      * @param above the common folder of all files; ends with a slash
+     * @param checksTexts whether to warn about a text column without texts
      */
-    SliceReader(SparkContext context, ReadOptions options, String above) {
+    SliceReader(SparkContext context, ReadOptions options, String above, boolean checksTexts) {
+        this.checksTexts = checksTexts;
         this.above = above;
         this.configuration = JavaSparkContext.fromSparkContext(context)
                 .broadcast(new SerializableConfiguration(context.hadoopConfiguration()));
@@ -61,9 +65,14 @@ final class SliceReader implements Serializable {
                 above,
                 options.fromLine(slice.firstLine()),
                 name -> open(name, slice.from(), slice.to()));
+        documents.selectingColumns(checksTexts ? ColumnSelector.BY_NAME : ColumnSelector.UNCHECKED);
         TaskCompletionListener close = context -> close(documents);
         TaskContext.get().addTaskCompletionListener(close);
         return documents;
+    }
+
+    boolean checksTexts() {
+        return checksTexts;
     }
 
     static <T> Stream<T> stream(Iterator<T> records) {

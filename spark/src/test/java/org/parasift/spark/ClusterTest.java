@@ -148,7 +148,7 @@ class ClusterTest {
         List<CorpusFile> files =
                 CorpusFile.find(List.of(folder.toString()), context.hadoopConfiguration(), new Notices());
         int before = context.sc().dagScheduler().numTotalJobs();
-        assertThat(LineCuts.cut(files, 8000, new SliceReader(context.sc(), ReadOptions.DEFAULT, "/"), context))
+        assertThat(LineCuts.cut(files, 8000, new SliceReader(context.sc(), ReadOptions.DEFAULT, "/", true), context))
                 .hasSize(6);
         assertThat(context.sc().dagScheduler().numTotalJobs() - before).isEqualTo(2);
     }
