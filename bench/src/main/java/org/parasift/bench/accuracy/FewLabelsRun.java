@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,10 +29,9 @@ import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.text.Article;
-import org.parasift.train.Choice;
-import org.parasift.train.DefaultSettings;
 import org.parasift.train.Recipes;
 import org.parasift.train.TrainRun;
+import org.parasift.train.Training;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -193,7 +191,7 @@ public final class FewLabelsRun {
 
     private Map<String, Learner> systems() {
         Map<String, Learner> systems = new LinkedHashMap<>();
-        systems.put(PARASIFT, this::defaultRun);
+        systems.put(PARASIFT, FewLabelsRun::defaultRun);
         systems.put(TF_IDF, fixed(Recipes.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
         systems.put("Parasift, settings for large data", fixed(TrainRun.usualRecipe(true), TrainerSpec.USUAL));
         systems.put("Tribuo text pipeline", FewLabelsRun::tribuo);
@@ -211,14 +209,11 @@ public final class FewLabelsRun {
         return draw -> correct(draw, Fitter.fit(draw.train().counted(), recipe, trainer, 1));
     }
 
-    private long defaultRun(TextDataset draw) throws IOException {
-        TrainRun.Settings settings = TrainRun.Settings.of(folder, folder.resolve("parasift.psm"));
-        TrainRun.Progress silent = (what, done, of) -> {};
-        Choice choice = Choice.preferringFirst(
-                draw.train(), settings, DefaultSettings.candidates(draw.train(), Optional.empty()), silent);
-        return correct(
-                draw,
-                TrainRun.run(draw.train(), settings.with(choice.best()), silent).model());
+    private static long defaultRun(TextDataset draw) {
+        Training training = Training.of(draw.train()).fromScratch();
+        training.options().mostProbable =
+                true; // the tables compare accuracy, for which label thresholds are not chosen
+        return correct(draw, training.run().model());
     }
 
     private static long correct(TextDataset draw, Model model) {
