@@ -13,6 +13,7 @@ import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.DecisionCause;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.classify.internal.unit.UnitTable;
@@ -55,11 +56,11 @@ final class PieceDecisions {
                 continue;
             }
             if (kind == Segment.Kind.SENTENCE || restored.isOtherLanguage()) {
-                row.decision = decision(row, thresholds.otherLanguage());
+                row.decide(decision(row, thresholds.otherLanguage()), DecisionCause.SEGMENT_THRESHOLD);
             } else {
                 rescore(row, segmenter.segmentTrees().score(features.row(i)));
-                row.decision =
-                        decision(row, kind == Segment.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
+                double threshold = kind == Segment.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached();
+                row.decide(decision(row, threshold), DecisionCause.SEGMENT_THRESHOLD);
             }
         }
         IntFunction<Unit> rows = piece -> restored.ofLine(groups.restoredLine(piece));

@@ -17,6 +17,7 @@ import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.unit.ArticleAnalyzer;
+import org.parasift.classify.internal.unit.DecisionCause;
 import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.SegmentFinder;
 import org.parasift.classify.internal.unit.Unit;
@@ -189,7 +190,7 @@ public final class SegmentAnalyzer implements SegmentFinder {
         List<Unit> rows = segments.stream().map(ScoredSegment::unit).toList();
         Unit best = Collections.min(rows, MOST_LIKE_STORY);
         if (best.decision == Decision.DROP && rows.stream().anyMatch(row -> row.basis == Basis.TEMPLATE)) {
-            best.decision = Decision.REVIEW;
+            best.decide(Decision.REVIEW, DecisionCause.LAST_SEGMENT);
         }
         return best.decision != Decision.DROP;
     }

@@ -6,6 +6,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.unit.DecisionCause;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitPrediction;
@@ -52,9 +53,11 @@ public record DecisionPass(
         UnitPrediction prediction = unit.prediction;
         boolean byMarkup = prediction.scores().scorer().readsMarkup();
         int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());
-        unit.decision = dropLabel < 0
-                ? Decision.KEEP
-                : byThresholds(policyFor(unit), dropProbability(prediction, dropLabel), topic);
+        if (dropLabel < 0) {
+            unit.decide(Decision.KEEP, DecisionCause.THRESHOLDS);
+        } else {
+            applyThresholds(unit, dropProbability(prediction, dropLabel), byMarkup, topic);
+        }
         if (unit.basis.isUnreadable()) {
             unit.decision = Decision.REVIEW;
         }
@@ -67,7 +70,7 @@ public record DecisionPass(
         }
         // A headline without its article looks like a teaser.
         if (singleLine && !byMarkup && isDoubtfulDrop(unit, dropLabel)) {
-            unit.decision = Decision.REVIEW;
+            unit.decide(Decision.REVIEW, DecisionCause.SHORT_TEXT);
         }
         if (unit.decision == Decision.KEEP && topic == Topic.Status.REVIEW) {
             unit.decision = Decision.REVIEW;
@@ -75,7 +78,7 @@ public record DecisionPass(
         }
         // The markup model is certain that a block is story text, and the text model is not certain that it is spam.
         if (unit.markupStoryProbability >= CERTAIN && isDoubtfulDrop(unit, prediction.label())) {
-            unit.decision = Decision.REVIEW;
+            unit.decide(Decision.REVIEW, DecisionCause.STORY_MARKUP);
         }
     }
 
@@ -93,9 +96,14 @@ public record DecisionPass(
         return sum;
     }
 
-    private Decision byThresholds(DecisionPolicy own, double probability, Topic.Status topic) {
-        boolean removed = topic == Topic.Status.OFF_TOPIC && offTopicPolicy.decide(probability) == Decision.DROP;
-        return removed ? Decision.DROP : own.decide(probability);
+    private void applyThresholds(Unit unit, double probability, boolean byMarkup, Topic.Status topic) {
+        if (topic == Topic.Status.OFF_TOPIC && offTopicPolicy.decide(probability) == Decision.DROP) {
+            unit.decide(Decision.DROP, DecisionCause.TOPIC_THRESHOLD);
+        } else if (byMarkup) {
+            unit.decide(markupPolicy.decide(probability), DecisionCause.MARKUP_THRESHOLDS);
+        } else {
+            unit.decide(policy.decide(probability), DecisionCause.THRESHOLDS);
+        }
     }
 
     private boolean topicChangesDecision(Unit unit) {

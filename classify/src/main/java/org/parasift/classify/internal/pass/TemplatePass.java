@@ -28,6 +28,7 @@ import org.parasift.classify.internal.template.TemplateKeys;
 import org.parasift.classify.internal.template.VisibleWords;
 import org.parasift.classify.internal.text.Entities;
 import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.DecisionCause;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitScores;
@@ -237,7 +238,7 @@ public final class TemplatePass implements Pass {
         scores.compute(scorer, unit.index);
         unit.prediction.set(scores, ArticleTopic.NONE);
         unit.basis = Basis.TEMPLATE;
-        unit.decision = template.action() == Action.DROP ? Decision.DROP : Decision.KEEP;
+        unit.decide(template.action() == Action.DROP ? Decision.DROP : Decision.KEEP, DecisionCause.TEMPLATE);
     }
 
     /** Returns the log-odds of spam. A template that drops a line despite a low probability was edited by hand. */

@@ -40,6 +40,9 @@ public final class Unit {
     /** What happens to the unit. */
     public Decision decision = Decision.KEEP;
 
+    /** What made the decision. */
+    public DecisionCause cause = DecisionCause.THRESHOLDS;
+
     Unit(int index, UnitScores scores, int labels) {
         this.index = index;
         this.scores = scores;
@@ -77,6 +80,12 @@ public final class Unit {
     public boolean canBeRescored() {
         return prediction.isSpam()
                 && (basis == Basis.PARAGRAPH || basis == Basis.JOINED_LINES || basis == Basis.SEGMENT);
+    }
+
+    /** Replaces the decision, and records why. */
+    public void decide(Decision newDecision, DecisionCause newCause) {
+        decision = newDecision;
+        cause = newCause;
     }
 
     /** Takes over the prediction and basis of a unit in another table. */
