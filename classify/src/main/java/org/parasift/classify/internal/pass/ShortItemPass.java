@@ -11,6 +11,7 @@ import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
+import org.parasift.classify.internal.unit.DecisionCause;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitTable;
@@ -41,7 +42,7 @@ public record ShortItemPass(TextModelScorer scorer) implements Pass {
             if (offTopic) {
                 unit.basis = Basis.SUBJECT;
             } else {
-                unit.decision = Decision.REVIEW;
+                unit.decide(Decision.REVIEW, DecisionCause.SHORT_TEXT);
             }
         }
     }
