@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.settings.LabelNames;
+import org.parasift.classify.internal.unit.DecisionCause;
 import org.parasift.classify.internal.unit.ScoredSegment;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitPrediction;
@@ -34,25 +35,29 @@ record ArticleAnalysis(
      * The results for the paragraphs or the segments of an article.
      *
      * @param verdicts the predictions in text order
+     * @param causes what made the decision of each
      * @param templates the site templates that decide some of them, by index
      */
-    record Results(List<Verdict> verdicts, Map<Integer, Template> templates) {
+    record Results(List<Verdict> verdicts, List<DecisionCause> causes, Map<Integer, Template> templates) {
         Results {
             verdicts = List.copyOf(verdicts);
+            causes = List.copyOf(causes);
             templates = Map.copyOf(templates);
         }
 
         /** Copies the results out of their units. */
         static Results of(List<ScoredSegment> segments, LabelNames names) {
             List<Verdict> verdicts = new ArrayList<>(segments.size());
+            List<DecisionCause> causes = new ArrayList<>(segments.size());
             Map<Integer, Template> templates = new HashMap<>();
             for (ScoredSegment segment : segments) {
                 if (segment.unit().prediction.scores().scorer() instanceof TemplateScorer scorer) {
                     templates.put(verdicts.size(), scorer.template());
                 }
                 verdicts.add(verdict(segment.unit(), segment.range(), names));
+                causes.add(segment.unit().cause);
             }
-            return new Results(verdicts, templates);
+            return new Results(verdicts, causes, templates);
         }
 
         Optional<Template> template(int index) {

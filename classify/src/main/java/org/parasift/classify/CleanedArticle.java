@@ -311,6 +311,35 @@ public final class CleanedArticle {
                 : Optional.empty();
     }
 
+    /**
+     * Says why a paragraph's decision does not follow from its probability and the model's {@linkplain Model#policy()
+     * thresholds}. A {@linkplain #rule rule}, an unreadable text and a review for a doubtful topic are always named. The
+     * wording may change between releases.
+     *
+     * @param paragraph the zero-based paragraph index
+     * @return a short phrase, such as {@code kept because a short text alone may be a headline}, or empty if the thresholds
+     *     explain the decision
+     */
+    public Optional<String> decisionReason(int paragraph) {
+        return decisionReasons().of(predictions.paragraphs().get(paragraph), analysis.paragraphs());
+    }
+
+    /**
+     * Says why a segment's decision does not follow from its probability, as {@link #decisionReason} does for a paragraph.
+     *
+     * @param segment the zero-based index in {@link #segments()}
+     * @return a short phrase, or empty if the thresholds explain the decision
+     */
+    public Optional<String> segmentDecisionReason(int segment) {
+        return decisionReasons().of(predictions.segments().get(segment), analysis.segments());
+    }
+
+    private DecisionReasons decisionReasons() {
+        Model model = classifier.model();
+        DecisionPolicy policy = model.policy();
+        return new DecisionReasons(policy, model.labelRules().dropLabels(policy));
+    }
+
     private List<RemovedSpan> explainCuts() {
         List<Dropped> byModel = cuts.stream()
                 .map(Cut::entry)
