@@ -137,7 +137,8 @@ class CommandsTest {
                 .get()
                 .parse(new StringReader(run.out()))) {
             assertThat(csv.getHeaderNames())
-                    .containsExactly("article", "index", "start", "end", "label", "probability", "decision", "text");
+                    .containsExactly(
+                            "article", "index", "start", "end", "label", "probability", "decision", "text", "reason");
             int index = 0;
             for (CSVRecord row : csv) {
                 assertThat(row.get("article")).isEqualTo("001_2224c2a5299d7cdb");

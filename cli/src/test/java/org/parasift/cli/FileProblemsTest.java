@@ -99,9 +99,9 @@ class FileProblemsTest {
     void theFormatThatIsNamedIsBelieved() throws IOException {
         Path page = Files.writeString(folder.resolve("page.txt"), "<html><p>The talks go on.</html>");
         assertThat(Run.linear(root, "", "classify", page, "--from", "html").lines()[1])
-                .endsWith(",The talks go on.");
+                .endsWith(",The talks go on.,");
         assertThat(Run.linear(root, "", "classify", page, "--from", "text").lines()[1])
-                .endsWith(",<html><p>The talks go on.</html>");
+                .endsWith(",<html><p>The talks go on.</html>,");
     }
 
     @Test

@@ -55,7 +55,7 @@ class ParasiftIT {
             assertThat(run.lines()).hasSize(4);
             assertThat(run.lines()[1])
                     .startsWith("Ärger im Golf,0,0,")
-                    .endsWith(",Kyjiw: Präsident Selenskyj sagte ‘no’.");
+                    .contains(",Kyjiw: Präsident Selenskyj sagte ‘no’.,");
         }
     }
 

@@ -113,10 +113,7 @@ class FormatsTest {
         Path file = Files.writeString(folder.resolve("p.html"), page);
         Run run = Run.linear(root, "", "classify", file);
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(Arrays.stream(run.lines())
-                        .skip(1)
-                        .filter(l -> !l.isEmpty())
-                        .map(l -> l.substring(l.lastIndexOf(',') + 1)))
+        assertThat(Arrays.stream(run.lines()).skip(1).filter(l -> !l.isEmpty()).map(l -> l.split(",", -1)[7]))
                 .containsExactly("Talks go on", "One bold.", "Two.", "Item", "Other");
     }
 
@@ -160,7 +157,7 @@ class FormatsTest {
             Run run = Run.linear(root, "", "classify", file);
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(run.lines()).hasSize(5);
-            assertThat(run.lines()[1]).startsWith("http://a.example/1,0,0,").endsWith(PROSE);
+            assertThat(run.lines()[1]).startsWith("http://a.example/1,0,0,").endsWith(PROSE + ",");
             assertThat(run.lines()[3]).startsWith("http://a.example/2,1,");
         }
     }
@@ -274,8 +271,10 @@ class FormatsTest {
     void spreadsheetsRunNothingOnRequest() throws IOException {
         Path file = Files.writeString(folder.resolve("s.txt"), "=1+1\n" + PROSE + "\n@x\n-y\n+z\n");
         Run run = Run.linear(root, "", "classify", "--csv-safe", file);
-        assertThat(run.out()).contains(",'=1+1\n", ",'@x\n", ",'-y\n", ",'+z\n").contains("," + PROSE + "\n");
-        assertThat(Run.linear(root, "", "classify", file).out()).contains(",=1+1\n");
+        assertThat(run.out())
+                .contains(",'=1+1,\n", ",'@x,\n", ",'-y,\n", ",'+z,\n")
+                .contains("," + PROSE + ",\n");
+        assertThat(Run.linear(root, "", "classify", file).out()).contains(",=1+1,\n");
     }
 
     @Test

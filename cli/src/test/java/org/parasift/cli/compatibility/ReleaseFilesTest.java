@@ -84,7 +84,9 @@ class ReleaseFilesTest {
     void modelsGiveTheSameVerdicts(String model) throws IOException {
         Run run = classify(model);
         List<String> before = Files.readAllLines(MODELS.resolve(model + ".csv"));
-        assertThat(run.out().lines()).as("verdicts of %s.psm", model).containsExactlyElementsOf(before);
+        assertThat(run.out().lines().map(row -> row.substring(0, row.lastIndexOf(',')))) // the column reason is newer
+                .as("verdicts of %s.psm", model)
+                .containsExactlyElementsOf(before);
     }
 
     @Test

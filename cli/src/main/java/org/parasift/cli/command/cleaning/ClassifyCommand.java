@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 /** Writes a prediction for every paragraph. */
 @Command(name = "classify", header = "Writes a prediction for every paragraph.", footer = """
 
-                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. Phrase rules add the column reason. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
+                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text, reason. reason is empty if the decision follows from the probability and the thresholds. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
 
                 A press export in HTML, Word or RTF adds the column title. If it is read from standard input or a pipe, its headline is written as extra rows instead. Headlines that match --keep or --drop, and fields that match --keep, also get extra rows. These rows follow the article's paragraphs, and their start equals their end.
 
@@ -98,7 +98,8 @@ public final class ClassifyCommand extends ArticleCommand {
         load();
         String flags = (details ? " details" : "") + (csvSafe ? " safe" : "") + (segments ? " segments" : "");
         boolean hasExport = TitledPredictions.isTable(to) && ExportScan.anyIn(input.names(), input.readOptions());
-        String form = to + flags + (hasExport ? " titles" : "");
+        // A table from before the column reason cannot be resumed.
+        String form = to + flags + (hasExport ? " titles" : "") + (TitledPredictions.isTable(to) ? " reasons" : "");
         withOutputFiles(List.of(), () -> "classify " + form + " " + settings(), files -> classify(files, hasExport));
     }
 
@@ -189,11 +190,11 @@ public final class ClassifyCommand extends ArticleCommand {
         return verdict.decision() == Decision.REVIEW && verdict.basis() == Basis.SUBJECT;
     }
 
-    /** Text and JSON output show a doubtful topic, but a table has no column for it. */
+    /** The reason is easy to miss at the end of a long row. */
     private void tellDoubtfulTopics() {
         if (doubtfulTopics.sum() > 0 && TitledPredictions.isTable(to)) {
             console.say("review    " + Figures.count(doubtfulTopics.sum(), "article")
-                    + " may be off-topic, so even on-topic paragraphs are marked REVIEW (--to text shows which)");
+                    + " may be off-topic, so even on-topic paragraphs are marked REVIEW (see the column reason)");
         }
     }
 

@@ -26,6 +26,7 @@ import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.write.DetailedRecords;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.train.corpus.InputException;
@@ -68,7 +69,8 @@ public final class ParagraphExplanations {
         }
         StringBuilder text = new StringBuilder();
         ParagraphClassifier configured = document.configure(classifier);
-        List<Verdict> verdicts = configured.classify(article);
+        CleanedArticle filtered = ArticleCleaner.of(configured).wholeLines().clean(article);
+        List<Verdict> verdicts = filtered.verdicts();
         Optional<Topic> topic = configured.topic(article);
         topic.ifPresent(found -> explainTopic(text, document, configured, found));
         // Older models have no topic model; their topic score is explained with each paragraph.
@@ -81,25 +83,23 @@ public final class ParagraphExplanations {
         // A single paragraph that passes the topic filter can still get its score from the topic.
         boolean passesFilter = topic.isPresent() && topic.get().status() != Topic.Status.OFF_TOPIC;
         ParagraphClassifier explained = passesFilter ? configured : own;
-        Map<Paragraph, String> reasons = hasNetwork(classifier.model())
-                ? removalReasons(ArticleCleaner.of(explained).wholeLines().clean(article))
-                : Map.of();
-        List<Verdict> unfiltered = own.classify(article);
+        CleanedArticle unfiltered = ArticleCleaner.of(own).wholeLines().clean(article);
+        Map<Paragraph, String> reasons =
+                hasNetwork(classifier.model()) ? removalReasons(passesFilter ? filtered : unfiltered) : Map.of();
         for (Explanation why :
                 paragraph == null ? explained.explain(article) : List.of(explained.explain(article, paragraph))) {
             int index = why.verdict().paragraph().index();
             text.append(document.id() + ", paragraph " + index + ": " + article.text(index) + "\n");
-            String actual = describe(verdicts.get(index), classifier.model());
-            String withoutTopic = describe(unfiltered.get(index), classifier.model());
+            String actual = describeDecision(filtered, index);
+            String withoutTopic = describeDecision(unfiltered, index);
             text.append(actual
                     + (actual.equals(withoutTopic) && !isFiltered ? "" : "without the topic filter: " + withoutTopic));
             if (why.verdict().basis() == Basis.TEMPLATE) {
                 text.append(describe(cleaned.template(index).orElseThrow()));
             } else {
-                String reason = isKeptAsSubheading(why)
-                        ? "kept because it may belong to the headline"
-                        : reasons.get(why.verdict().paragraph());
-                text.append(reason == null ? "" : "reason: " + reason + "\n");
+                String removal =
+                        reasonLine(Optional.ofNullable(reasons.get(why.verdict().paragraph())));
+                text.append(withoutTopic.endsWith(removal) ? "" : removal);
                 explain(text, classifier.model(), why, around.apply(index));
             }
             boolean isDropped = verdicts.get(index).decision() == Decision.DROP;
@@ -111,8 +111,15 @@ public final class ParagraphExplanations {
         return text.toString();
     }
 
-    private static boolean isKeptAsSubheading(Explanation why) {
-        return why.reasons().stream().anyMatch(reason -> reason.feature().equals("export:subheading"));
+    /** A template is described separately, in more detail. */
+    private String describeDecision(CleanedArticle result, int index) {
+        Verdict verdict = result.verdicts().get(index);
+        return describe(verdict, classifier.model())
+                + (verdict.basis() == Basis.TEMPLATE ? "" : reasonLine(result.decisionReason(index)));
+    }
+
+    private static String reasonLine(Optional<String> reason) {
+        return reason.map(text -> "reason: " + text + "\n").orElse("");
     }
 
     /** The features of a linear model or of trees are the reason themselves. */
@@ -131,18 +138,29 @@ public final class ParagraphExplanations {
         if (cleaned.segments().size() == cleaned.verdicts().size()) {
             return Map.of();
         }
-        Map<Paragraph, String> removed = removalReasons(cleaned);
+        Map<Paragraph, String> reasons = segmentReasons(cleaned);
         Map<Integer, List<Explanation>> byParagraph = own.explainSegments(document.article()).stream()
                 .collect(Collectors.groupingBy(why -> why.verdict().paragraph().index()));
         byParagraph.values().removeIf(segments -> segments.size() == 1);
         Map<Integer, String> explained = new HashMap<>();
         byParagraph.forEach(
-                (index, segments) -> explained.put(index, describe(document, own.model(), segments, removed)));
+                (index, segments) -> explained.put(index, describe(document, own.model(), segments, reasons)));
         return explained;
     }
 
+    /** Returns why each segment is removed, followed by why its decision departs from the thresholds. */
+    private static Map<Paragraph, String> segmentReasons(CleanedArticle cleaned) {
+        Map<Paragraph, String> reasons = new HashMap<>(removalReasons(cleaned));
+        for (int i = 0; i < cleaned.segments().size(); i++) {
+            Paragraph range = cleaned.segments().get(i).paragraph();
+            cleaned.segmentDecisionReason(i)
+                    .ifPresent(reason -> reasons.merge(range, reason, DetailedRecords::joinReasons));
+        }
+        return reasons;
+    }
+
     private String describe(
-            Document.Text document, Model read, List<Explanation> segments, Map<Paragraph, String> removalReasons) {
+            Document.Text document, Model read, List<Explanation> segments, Map<Paragraph, String> reasons) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < segments.size(); i++) {
             Verdict verdict = segments.get(i).verdict();
@@ -150,7 +168,7 @@ public final class ParagraphExplanations {
             text.append(document.id() + ", paragraph " + span.index() + ", segment " + i + " (offsets " + span.start()
                     + " to " + span.end() + "): " + document.article().text(span) + "\n");
             text.append(verdict.label() + ", probability " + Figures.probability(verdict.probability()) + "; decision "
-                    + verdict.decision() + (removalReasons.containsKey(span) ? ": " + removalReasons.get(span) : "")
+                    + verdict.decision() + (reasons.containsKey(span) ? ": " + reasons.get(span) : "")
                     + "\n");
             explain(text, read, segments.get(i), List.of());
         }

@@ -87,7 +87,7 @@ class ExportRowsTest {
     void aModelWithoutALabelToDropGivesAHeadlineItsOwnProbability() {
         Run run = Run.in(root, rtf(EXPORT), "classify", "-", "-m", Run.topics(root))
                 .succeeded();
-        assertThat(run.out()).containsPattern(",0,0,[^,]+,0\\.\\d+,KEEP,Talks resume\n");
+        assertThat(run.out()).containsPattern(",0,0,[^,]+,0\\.\\d+,KEEP,Talks resume,headline of a press export\n");
     }
 
     /** Returns the index, decision and text of the rows with an empty range that a piped RTF export gives. */

@@ -36,10 +36,10 @@ class ExportTitleColumnTest {
     Path root;
 
     @Test
-    void theTitleIsTheLastColumn() {
+    void theTitleKeepsItsPosition() {
         assertThat(out("classify", FACTIVA))
-                .startsWith(HEADER + ",title\nFactiva.html:1,0,0,107,")
-                .contains(",Sign up for our newsletter.," + TITLE + "\n");
+                .startsWith(HEADER + ",title,reason\nFactiva.html:1,0,0,107,")
+                .contains(",Sign up for our newsletter.," + TITLE + ",\n");
         assertThat(out("classify", FACTIVA, "--to", "tsv", "--segments", "--keep", "newsletter"))
                 .contains("\ttext\treason\ttitle\n", "\tphrase: newsletter\t" + TITLE + "\n");
     }
@@ -52,7 +52,7 @@ class ExportTitleColumnTest {
     @Test
     void aTitleIsQuotedAndEscaped() throws IOException {
         Path file = write("a.html", Files.readString(FACTIVA).replace(TITLE, "=1+1, \"they\" say"));
-        assertThat(out("classify", file, "--csv-safe")).contains(",\"'=1+1, \"\"they\"\" say\"\n");
+        assertThat(out("classify", file, "--csv-safe")).contains(",\"'=1+1, \"\"they\"\" say\",\n");
     }
 
     @Test
@@ -61,9 +61,9 @@ class ExportTitleColumnTest {
         Path records = write("a.jsonl", "{\"title\": \"A record\", \"text\": \"" + STORY + "\"}\n");
         Path textExport = DOWNLOADS.resolve("ProQuestDocuments.txt");
         assertThat(out("classify", write("a.html", PAGE), notes, records, textExport))
-                .startsWith(HEADER + "\n")
+                .startsWith(HEADER + ",reason\n")
                 .contains("Ceasefire talks open in Geneva");
-        assertThat(out("classify", write("empty.csv", "id,text\n"))).isEqualTo(HEADER + "\n");
+        assertThat(out("classify", write("empty.csv", "id,text\n"))).isEqualTo(HEADER + ",reason\n");
     }
 
     @Test
@@ -75,9 +75,9 @@ class ExportTitleColumnTest {
             Files.copy(FACTIVA, zipped);
         }
         Run run = Run.in(root, "", "classify", root.resolve("in"), "--to", "tsv");
-        assertThat(run.out()).contains("\tA page\n", STORY + "\t\n", "\tERROR\t", "\t" + TITLE + "\n");
+        assertThat(run.out()).contains("\tA page\t", STORY + "\t\t", "\tERROR\t", "\t" + TITLE + "\t\n");
         assertThat(run.out().lines())
-                .allSatisfy(row -> assertThat(row.split("\t", -1)).hasSize(9));
+                .allSatisfy(row -> assertThat(row.split("\t", -1)).hasSize(10));
         assertThat(run.err()).containsOnlyOnce("c.docx").doesNotContain("lacks the headlines");
     }
 
@@ -86,15 +86,16 @@ class ExportTitleColumnTest {
     void aLaterExportIsFoundInAnotherCharset(String charset) throws IOException {
         Path file =
                 Files.write(root.resolve("b.html"), Files.readString(FACTIVA).getBytes(charset));
-        assertThat(out("classify", write("a.txt", STORY), file)).contains("," + TITLE + "\n");
+        assertThat(out("classify", write("a.txt", STORY), file)).contains("," + TITLE + ",\n");
     }
 
     @Test
     void theHeadlineOfAPipedExportFollowsItsParagraphs() throws IOException {
         Run run = Run.in(root, Files.readString(FACTIVA), "classify", "-").succeeded();
         assertThat(run.out())
-                .startsWith(HEADER + "\n-:1,0,0,107,")
-                .contains("newsletter.\n-:1,4,0,0,on-topic,1.000000,KEEP," + TITLE + "\n-:2,0,")
+                .startsWith(HEADER + ",reason\n-:1,0,0,107,")
+                .contains("newsletter.,\n-:1,4,0,0,on-topic,1.000000,KEEP," + TITLE
+                        + ",headline of a press export\n-:2,0,")
                 .contains("-:3,2,0,0,spam,1.000000,DROP,Choir to open");
     }
 
@@ -102,10 +103,10 @@ class ExportTitleColumnTest {
     void aPipedExportUsesTheColumnThatAFileAdds() throws IOException {
         Run run = Run.in(root, Files.readString(FACTIVA), "classify", "-", FACTIVA)
                 .succeeded();
-        assertThat(run.out()).startsWith(HEADER + ",title\n");
+        assertThat(run.out()).startsWith(HEADER + ",title,reason\n");
         assertThat(run.out().lines().filter(row -> row.startsWith("-:1,")))
                 .hasSize(4)
-                .allMatch(row -> row.endsWith(TITLE));
+                .allMatch(row -> row.endsWith(TITLE + ","));
     }
 
     @ParameterizedTest

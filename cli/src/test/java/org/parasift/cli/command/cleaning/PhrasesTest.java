@@ -82,7 +82,7 @@ class PhrasesTest {
         Object[] rules = {"--drop", "sponsored content", "--keep", "follow us"};
         String[] csv = classify("csv", rules).split("\n", -1);
         assertThat(csv[0]).endsWith(",decision,text,reason");
-        assertThat(csv[1]).endsWith("officials said.\",\"\"");
+        assertThat(csv[1]).endsWith("officials said.\",");
         assertThat(csv[2]).contains(",spam,1.000000,DROP,").endsWith(",phrase: sponsored content");
         assertThat(csv[4]).contains(",on-topic,1.000000,KEEP,").endsWith(",phrase: follow us");
         JsonNode paragraphs = new ObjectMapper()

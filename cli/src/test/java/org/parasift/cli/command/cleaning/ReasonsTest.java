@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,8 +42,29 @@ class ReasonsTest {
                         .out())
                 .containsPattern("REVIEW +on-topic +[.0-9]+ +\\[article may be off-topic] The foreign");
         assertThat(Run.in(root, STORY, "classify", "-", "-m", model).err()).contains("1 article may be off-topic");
+        assertThat(Run.in(root, STORY, "classify", "-", "-m", model).out()).contains(",article may be off-topic\n");
+        assertThat(Run.in(root, STORY, "explain", "-", "-m", model).out())
+                .contains("decision REVIEW\nreason: article may be off-topic\nwithout the topic filter: ");
         assertThat(Run.in(root, STORY, "classify", "-", "--to=text").out()).doesNotContain("[");
         assertThat(Run.in(root, STORY, "classify", "-").err()).doesNotContain("off-topic");
+    }
+
+    @Test
+    void everyOutputSaysWhyADecisionDepartsFromTheThresholds() {
+        String item = "Read more: Ten beaches to visit this summer\nRead more: Five hotels with a view of the sea\n";
+        String reason = "kept because a short text alone may be a headline";
+        Function<String, String> classify =
+                options -> Run.in(root, item, (Object[]) ("classify - --any-topic " + options).split(" "))
+                        .succeeded()
+                        .out();
+
+        assertThat(classify.apply("--to=csv")).contains(",REVIEW,Read more: Ten", "summer," + reason + "\n");
+        assertThat(classify.apply("--to=tsv --segments")).contains("summer\t" + reason + "\n");
+        assertThat(classify.apply("--to=text")).contains("[" + reason + "] Read more: Ten");
+        assertThat(classify.apply("--to=jsonl")).contains("\"reason\": \"" + reason + "\"");
+        assertThat(classify.apply("--to=json --details")).contains("\"reason\": \"" + reason + "\"");
+        assertThat(Run.in(root, item, "explain", "-", "--any-topic").out())
+                .contains("decision REVIEW\nreason: " + reason + "\n");
     }
 
     @Test

@@ -124,7 +124,7 @@ class SegmentsTest {
         String lines = run("classify", in).out();
         assertThat(lines).isEqualTo(run("classify", in, "--whole-lines").out()).hasLineCount(3);
         assertThat(run("classify", in, "--segments").out())
-                .startsWith("article,index,segment,start,end,label,probability,decision,text\na,0,0,0,")
+                .startsWith("article,index,segment,start,end,label,probability,decision,text,reason\na,0,0,0,")
                 .containsPattern(
                         "\na,0,[1-9]," + (STORY.length() + 1) + "," + FLAT.length() + ",spam,[0-9.]+,DROP," + PROMPT)
                 .contains("\na,1,0," + (FLAT.length() + 1) + ",");

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Outcome;
 import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
@@ -36,8 +38,7 @@ public record DetailedRecords(String dropLabel) {
         List<JsonWriter> rows = new ArrayList<>();
         for (Row row : unit.rows(document, result)) {
             Verdict verdict = row.verdict();
-            String otherwise = row.rule().isEmpty() ? reasonToKeep(verdict) : row.rule();
-            String reason = removalReasons.getOrDefault(verdict.paragraph(), otherwise);
+            String reason = reason(row, removalReasons.getOrDefault(verdict.paragraph(), ""), result);
             rows.add(PredictionRecords.object(row, unit, reason)
                     .putJson("probabilities", object(verdict.probabilities())));
         }
@@ -72,6 +73,24 @@ public record DetailedRecords(String dropLabel) {
         return origin.json().filter(json -> json.text().equals(text)).isPresent();
     }
 
+    /** Joins the reason for a removal with the reason, if any, why its decision departs from the thresholds. */
+    public static String joinReasons(String removal, String departure) {
+        return departure.isEmpty() || departure.equals(removal) ? removal : removal + "; " + departure;
+    }
+
+    /** Selects the reason of a row. The removal is empty for text that is kept. */
+    private String reason(Row row, String removal, CleanedArticle result) {
+        if (!removal.isEmpty()) {
+            return joinReasons(removal, row.reason());
+        }
+        Verdict verdict = row.verdict();
+        // The headline of an export has an empty range, and is not part of the text that is kept whole.
+        boolean isKeptWhole = result.outcome() == Outcome.KEPT_WHOLE
+                && verdict.decision() == Decision.DROP
+                && verdict.paragraph().length() > 0;
+        return row.reason().isEmpty() || isKeptWhole ? reasonToKeep(verdict) : row.reason();
+    }
+
     private String reasonToKeep(Verdict verdict) {
         if (!verdict.probabilities().labels().contains(dropLabel)) {
             boolean isMostProbable =
@@ -80,7 +99,7 @@ public record DetailedRecords(String dropLabel) {
         }
         return switch (verdict.decision()) {
             case KEEP -> "unlikely to be boilerplate";
-            case REVIEW -> PredictionRecords.reasonToReview(verdict).orElse("may be boilerplate");
+            case REVIEW -> "may be boilerplate";
             case DROP -> "too little of the article would remain";
         };
     }

@@ -17,7 +17,7 @@ import org.parasift.train.io.JsonWriter;
  * Formats the predictions for paragraphs or segments. Immutable.
  *
  * @param format the output format
- * @param reasons whether CSV has a column for the phrase rule that applied
+ * @param reasons whether the column of reasons precedes that of titles, as it does with phrase rules
  * @param csvSafe whether to escape values that a spreadsheet would evaluate
  * @param coloured whether text output uses terminal colours
  */
@@ -74,7 +74,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
 
     private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {
         List<JsonWriter> rows = unit.rows(document, result).stream()
-                .map(row -> object(row, unit, row.rule()))
+                .map(row -> object(row, unit, row.reason()))
                 .toList();
         JsonWriter ours = start(document).put(unit.field, rows);
         return JsonRecords.done(document, Optional.empty(), JsonRecords.withArticleResult(ours, result));
@@ -119,7 +119,6 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
                 .orElse(0);
         for (Row row : rows) {
             Verdict verdict = row.verdict();
-            String reason = row.rule().isEmpty() ? reasonToReview(verdict).orElse("") : row.rule();
             String index = verdict.paragraph().index() + (unit == PredictionUnit.SEGMENT ? "." + row.segment() : "");
             lines.append(" ".repeat(Math.max(1, 5 - index.length())))
                     .append(index)
@@ -130,25 +129,11 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
                     .append(" ".repeat(width - verdict.label().length() + 2))
                     .append(Decimals.probability(verdict.probability()))
                     .append("  ")
-                    .append(reason.isEmpty() ? "" : "[" + reason + "] ")
+                    .append(row.reason().isEmpty() ? "" : "[" + row.reason() + "] ")
                     .append(row.text().replaceAll("\\s+", " "))
                     .append('\n');
         }
         return lines.append('\n').toString();
-    }
-
-    /** Returns why a paragraph is marked for review, if the cause is not its probability. */
-    static Optional<String> reasonToReview(Verdict verdict) {
-        if (verdict.decision() != Decision.REVIEW) {
-            return Optional.empty();
-        }
-        return switch (verdict.basis()) {
-            case SUBJECT -> Optional.of("article may be off-topic");
-            case UNKNOWN_LANGUAGE -> Optional.of("unknown language");
-            case WRONG_CHARSET -> Optional.of("wrong charset");
-            case UNKNOWN_WORDS -> Optional.of("no known words");
-            default -> Optional.empty();
-        };
     }
 
     private static String labels(List<Row> rows) {

@@ -12,11 +12,11 @@ import org.parasift.io.internal.write.PredictionUnit.Row;
 /**
  * Formats predictions as CSV or TSV. Immutable.
  *
- * @param reasons whether there is a column for the rule that applied
- * @param titles whether there is a last column for the title of the article
+ * @param reasonFirst whether the reason precedes the title; otherwise it is the last column
+ * @param titles whether there is a column for the title of the article
  * @param csvSafe whether to escape values that a spreadsheet would evaluate
  */
-record PredictionTable(PredictionFormat format, boolean reasons, boolean titles, boolean csvSafe) {
+record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean titles, boolean csvSafe) {
     static final String ERROR = "ERROR";
 
     private static final List<String> COLUMNS =
@@ -42,7 +42,7 @@ record PredictionTable(PredictionFormat format, boolean reasons, boolean titles,
                     Decimals.probability(verdict.probability()),
                     verdict.decision(),
                     safe(row.text()));
-            lines.append(row(unit, values, row.rule(), title));
+            lines.append(row(unit, values, row.reason(), title));
         }
         return lines.toString();
     }
@@ -52,15 +52,18 @@ record PredictionTable(PredictionFormat format, boolean reasons, boolean titles,
         return row(unit, values, "", "");
     }
 
-    /** Formats a line from the values of all columns. It leaves out the segment, reason and title unless they are wanted. */
+    /** Formats a line from the values of all columns. It leaves out the segment and title unless they are wanted. */
     private String row(PredictionUnit unit, List<?> prediction, String reason, String title) {
         List<Object> values = new ArrayList<>(prediction);
         if (unit == PredictionUnit.PARAGRAPH) {
             values.remove(SEGMENT_COLUMN);
         }
         String line = line(values);
-        line = reasons ? extended(line, reason) : line;
-        return titles ? extended(line, title) : line;
+        if (!titles) {
+            return extended(line, reason);
+        }
+        // The title keeps its released position, which is after the reason only if there are phrase rules.
+        return reasonFirst ? extended(extended(line, reason), title) : extended(extended(line, title), reason);
     }
 
     private static String title(Document.Text document) {
@@ -72,7 +75,8 @@ record PredictionTable(PredictionFormat format, boolean reasons, boolean titles,
 
     private String extended(String line, String value) {
         String separator = format == PredictionFormat.TSV ? "\t" : ",";
-        return line.substring(0, line.length() - 1) + separator + line(List.of(value));
+        // An empty value would be quoted if it were formatted as a line of its own.
+        return line.substring(0, line.length() - 1) + separator + (value.isEmpty() ? "\n" : line(List.of(value)));
     }
 
     private String line(List<?> values) {

@@ -25,9 +25,9 @@ public enum PredictionUnit {
      * A prediction to write.
      *
      * @param segment the zero-based position within its paragraph
-     * @param rule the rule that decided it, or an empty string
+     * @param reason why the decision does not follow from the thresholds, or an empty string
      */
-    record Row(String text, Verdict verdict, int segment, String rule) {}
+    record Row(String text, Verdict verdict, int segment, String reason) {}
 
     PredictionUnit(String field) {
         this.field = field;
@@ -71,7 +71,7 @@ public enum PredictionUnit {
                         result.original().text(verdict.paragraph()),
                         verdict,
                         0,
-                        result.rule(verdict.paragraph().index()).orElse("")))
+                        result.decisionReason(verdict.paragraph().index()).orElse("")))
                 .toList();
     }
 
@@ -85,7 +85,10 @@ public enum PredictionUnit {
             previous = paragraph;
             String text = result.original().text(verdict.paragraph());
             rows.add(new Row(
-                    text, verdict, segment, result.segmentRule(rows.size()).orElse("")));
+                    text,
+                    verdict,
+                    segment,
+                    result.segmentDecisionReason(rows.size()).orElse("")));
         }
         return rows;
     }
