@@ -145,6 +145,7 @@ public final class Documents implements Iterator<Document>, Closeable {
      * @return these records
      * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public Documents selectingColumns(ColumnSelector selector) {
         columns = selector;
         return this;
