@@ -35,6 +35,7 @@ import org.parasift.classify.internal.unrelated.Regressions;
 import org.parasift.classify.internal.unrelated.SingleTextModel;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.unrelated.UnrelatedTuning;
+import org.parasift.classify.internal.unrelated.WordingModel;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
@@ -42,15 +43,16 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "ENCD", "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "NETW", "TOPC",
-        "TOPV", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "SNGL", "PAGE", "PASS", "OMIT", "TMPL", "CALI",
-        "POLI", "RULE", "ALIA", "MANI", "NAME", "GOLD"
+        "TOPV", "FINE", "LANG", "LGID", "SEGM", "UNRL", "UNRT", "UNRO", "WORD", "SNGL", "PAGE", "PASS", "OMIT", "TMPL",
+        "CALI", "POLI", "RULE", "ALIA", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        if (!model.labelNames().isStandard()) {
+        if (!model.labelNames().isStandard()
+                || model.unrelated().flatMap(UnrelatedModel::wording).isPresent()) {
             return 10;
         }
         if (model.recipe().encoder().isPresent()
@@ -140,6 +142,7 @@ final class ModelSections {
         out.optional("UNRL", model.unrelated(), UnrelatedModel::write);
         out.optional("UNRT", model.unrelated().flatMap(UnrelatedModel::tuning), UnrelatedTuning::write);
         out.optional("UNRO", model.unrelated().flatMap(UnrelatedModel::otherLanguages), Regressions::write);
+        out.optional("WORD", model.unrelated().flatMap(UnrelatedModel::wording), WordingModel::write);
         out.optional("SNGL", model.singleTexts(), SingleTextModel::write);
         out.optional("PAGE", model.pageTuning(), PageTuning::write);
         if (!model.passSettings().isDefault()) {
@@ -298,12 +301,13 @@ final class ModelSections {
     }
 
     private static @Nullable UnrelatedModel readUnrelated(ModelContainer file) {
-        if (Stream.of("UNRL", "UNRT", "UNRO").noneMatch(file::has)) {
+        if (Stream.of("UNRL", "UNRT", "UNRO", "WORD").noneMatch(file::has)) {
             return null;
         }
         Optional<Regressions> otherLanguages = file.optional("UNRO", Regressions::read);
         Optional<UnrelatedTuning> tuning = file.optional("UNRT", UnrelatedTuning::read);
-        return file.required("UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning));
+        Optional<WordingModel> wording = file.optional("WORD", WordingModel::read);
+        return file.required("UNRL", from -> UnrelatedModel.read(from, otherLanguages, tuning, wording));
     }
 
     private static SortedMap<Long, String> readNames(ModelReader from) {

@@ -118,6 +118,20 @@ public final class NetworkRows {
     }
 
     /**
+     * {@return a model that also removes the spam rows of a table from articles, or the same one if it has no word pairs}
+     *
+     * @param model any model
+     * @param spam the spam rows
+     * @param story the other rows, whose close variants stay
+     */
+    public static Model withTaughtSpam(Model model, List<String> spam, List<String> story) {
+        return model.unrelated()
+                .flatMap(own -> own.wording().map(wording -> own.withWording(wording.taught(spam, story))))
+                .map(model::withUnrelated)
+                .orElse(model);
+    }
+
+    /**
      * {@return a model that adds a regression for single texts to any that it has}
      *
      * @param model a model with a network

@@ -66,6 +66,7 @@ final class HandSetPass {
                         new Regressions(soft, soft, regression(Evidence.NOTICE), Optional.of(soft)),
                         Optional.empty(),
                         List.of("fr"),
+                        Optional.empty(),
                         Optional.empty()));
     }
 

@@ -3,8 +3,10 @@ package org.parasift.classify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.parasift.classify.HandSetPass.ADVERT;
+import static org.parasift.classify.HandSetPass.HEADLINE;
 import static org.parasift.classify.HandSetPass.MODEL;
 import static org.parasift.classify.HandSetPass.SPORT;
+import static org.parasift.classify.HandSetPass.STORY;
 import static org.parasift.classify.HandSetPass.TRAFFIC;
 import static org.parasift.classify.HandSetPass.article;
 import static org.parasift.classify.HandSetPass.cleaner;
@@ -14,6 +16,8 @@ import static org.parasift.classify.HandSetPass.tuned;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.settings.PassSetting;
 import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.text.ParagraphSplitter;
@@ -47,6 +51,27 @@ class PassSettingsTest {
         ArticleCleaner cleaner = cleaner(with(PassSetting.ANSWER, 0));
 
         assertThat(reasons(cleaner, article(QUESTION, "A: " + ADVERT))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"  • ", "•", "· ", "▪\t", "– "})
+    void onlyANewModelRemovesTheHeadlineAfterABullet(String bullet) {
+        ArticleCleaner cleaner = cleaner(with(PassSetting.BULLETED_HEADLINE, 20));
+        String text = article(bullet + HEADLINE);
+
+        assertThat(reasons(cleaner, text)).containsExactly("repeats earlier text");
+        assertThat(reasons(cleaner, bullet + article(HEADLINE))).containsExactly("repeats earlier text");
+        assertThat(reasons(cleaner, article(bullet + HEADLINE + " again"))).isEmpty();
+        assertThat(reasons(cleaner(MODEL), text)).isEmpty();
+    }
+
+    @Test
+    void aFirstSentenceMayReturnAsAKeyPoint() {
+        String sentence = STORY.replace("Monday", "Monday morning, for the third time,");
+        String text = String.join("\n", sentence, TRAFFIC, "• " + sentence);
+
+        assertThat(reasons(cleaner(with(PassSetting.BULLETED_HEADLINE, 20)), text))
+                .isEmpty();
     }
 
     @Test

@@ -199,6 +199,7 @@ public final class DocFiles {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
         xz(folder.resolve("unrelated/paragraphs.jsonl.xz"), BuiltInTrainingFiles.UNRELATED_PARAGRAPH);
+        xz(folder.resolve("unrelated/pitches.jsonl.xz"), BuiltInTrainingFiles.PITCH);
         xz(folder.resolve("html/html-more.jsonl.xz"), DevelopmentFiles.pages());
         xz(folder.resolve("languages/sib200-train.jsonl.xz"), translations(random, "eng_Latn", "deu_Latn"));
         xz(folder.resolve("languages/ntrex-dev.jsonl.xz"), translations(random, "eng", "deu"));

@@ -58,6 +58,11 @@ public final class BuiltInTrainingFiles {
             {"text": "Order two pizzas at example.com and get a third for free.", "kind": "advert", "language": "en", "doc": "1"}
             """;
 
+    /** A record of the real pitches. */
+    public static final String PITCH = """
+            {"text": "Will you rush $15 before midnight to help us win?", "kind": "appeal"}
+            """;
+
     private static final List<String> TOPICS = List.of("sport", "treaty", "tariff", "border");
     private static final String LABEL_HEADER = "article,paragraph,label,kind,sure\n";
     private static final int PARAGRAPHS = 9;
@@ -93,6 +98,7 @@ public final class BuiltInTrainingFiles {
         write(folder.resolve("topics/multi-pool.jsonl.xz"), lines(2, i -> files.article("multi", i)));
         write(folder.resolve("topics/world-pool.jsonl.xz"), "");
         write(folder.resolve("unrelated/paragraphs.jsonl.xz"), UNRELATED_PARAGRAPH);
+        write(folder.resolve("unrelated/pitches.jsonl.xz"), PITCH);
         for (String name : List.of("sib200-train", "text-multi", "more-pool")) {
             write(folder.resolve("languages/" + name + ".jsonl.xz"), lines(20, BuiltInTrainingFiles::germanSentence));
         }

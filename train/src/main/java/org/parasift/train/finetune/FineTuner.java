@@ -186,6 +186,7 @@ public final class FineTuner {
                     withUnrelatedPass(
                             tuned, articles, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR_OF_TABLE, leftOut),
                     articles);
+            tuned = NetworkRows.withTaughtSpam(tuned, texts(texts, true), texts(texts, false));
         }
         return hasNetwork(base) ? new SingleTextFit(model, texts).addTo(tuned) : tuned;
     }
@@ -222,6 +223,9 @@ public final class FineTuner {
         int newArticles = taught.size() - known.copies(taught).size();
         CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
         Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
+        // Labelled story can reverse what a table has taught.
+        List<String> story = texts(teaching.stream().flatMap(List::stream).toList(), false);
+        corrected = NetworkRows.withTaughtSpam(corrected, List.of(), story);
         return forPages(
                 withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),
                 teaching);
@@ -256,16 +260,20 @@ public final class FineTuner {
         if (!hasNetwork(model)) {
             return model;
         }
-        List<String> spam = new ArrayList<>();
-        List<String> story = new ArrayList<>();
-        articles.stream()
-                .flatMap(List::stream)
-                .forEach(row -> (TrainingRow.isSpam(row) ? spam : story).add(row.text()));
+        List<Example> rows = articles.stream().flatMap(List::stream).toList();
         OptionalDouble forText = hasSelectedThresholds()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(model.policy().drop());
         return NetworkRows.withPageTuning(
-                model.usesMarkup() ? model : model.withBuiltInMarkup(), PageTuning.of(spam, story, forText));
+                model.usesMarkup() ? model : model.withBuiltInMarkup(),
+                PageTuning.of(texts(rows, true), texts(rows, false), forText));
+    }
+
+    private static List<String> texts(List<Example> rows, boolean ofSpam) {
+        return rows.stream()
+                .filter(row -> TrainingRow.isSpam(row) == ofSpam)
+                .map(Example::text)
+                .toList();
     }
 
     private static boolean hasNetwork(Model model) {

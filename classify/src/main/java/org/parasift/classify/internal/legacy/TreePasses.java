@@ -109,7 +109,7 @@ public record TreePasses(Generation generation) implements PassFactory {
                 passes.add(new EnglishParagraphPass(scorer, learned.englishCheck()));
             }
             if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
-                passes.add(new RepeatPass(scorer, cleansOtherLanguages, MIN_DISTANT_REPEAT));
+                passes.add(new RepeatPass(scorer, cleansOtherLanguages, MIN_DISTANT_REPEAT, model.settings()));
             }
         }
         return List.copyOf(passes);

@@ -32,6 +32,11 @@ final class NetworkGuess {
                 .orElse(true);
     }
 
+    /** Returns whether a rule or fine-tuning, rather than the network, makes a unit spam. */
+    static boolean isOverruled(Unit unit, TextModelScorer scorer) {
+        return unit.prediction.ownSpamProbability() > 0.5 && !decides(unit, scorer);
+    }
+
     /** Returns whether fine-tuning has lowered the network's score for a unit's own features. */
     static boolean isTaughtStory(Unit unit, TextModelScorer scorer) {
         return unit.scores.scorer().equals(scorer)

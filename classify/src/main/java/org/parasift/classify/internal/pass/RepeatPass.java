@@ -1,12 +1,16 @@
 package org.parasift.classify.internal.pass;
 
 import java.nio.CharBuffer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.parasift.classify.Basis;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.settings.PassSetting;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.PlaceColumns;
 import org.parasift.classify.internal.unit.Pass;
@@ -27,12 +31,20 @@ public final class RepeatPass implements Pass {
     /** The same for a copy of the first line, which is usually the headline. */
     private static final int MIN_HEADLINE_LENGTH = 20;
 
+    // The longest headline that is found after a bullet, and the same if it ends with a full stop.
+    private static final int MAX_HEADLINE_LENGTH = 250;
+    private static final int MAX_HEADLINE_SENTENCE_LENGTH = 100;
+
+    private static final int LONGEST_BULLET = 9;
+    private static final Pattern BULLET = Pattern.compile("[•·▪●◦‣■►*+–—-]\\h{0," + (LONGEST_BULLET - 1) + "}");
+
     /** A probability of 0.98. Almost all such copies in the training data are labelled spam. */
     private static final double LOG_ODDS = 4;
 
     private final PreparedText text;
     private final boolean cleansOtherLanguages;
     private final int minDistantLength;
+    private final double minBulletedLength;
     private final UnitScores scores;
     private final UnitPrediction candidate;
     private final Copies<CharBuffer> copies = new Copies<>();
@@ -44,8 +56,11 @@ public final class RepeatPass implements Pass {
      * Creates the pass. Unless {@code cleansOtherLanguages}, it leaves articles in other languages whole.
      *
      * @param minDistantLength the length from which a copy is dropped although it does not directly follow its original
+     * @param settings give the length from which the headline is also found after a bullet
      */
-    public RepeatPass(TextModelScorer textScorer, boolean cleansOtherLanguages, int minDistantLength) {
+    public RepeatPass(
+            TextModelScorer textScorer, boolean cleansOtherLanguages, int minDistantLength, PassSettings settings) {
+        this.minBulletedLength = settings.get(PassSetting.BULLETED_HEADLINE);
         this.minDistantLength = minDistantLength;
         this.cleansOtherLanguages = cleansOtherLanguages;
         this.text = textScorer.text();
@@ -71,6 +86,45 @@ public final class RepeatPass implements Pass {
         while (next < table.size()) {
             next += originals[next] == next ? 1 : readCopy(originals[next], next, table);
         }
+        if (Double.isFinite(minBulletedLength)) {
+            rescoreBulletedHeadlines(table);
+        }
+    }
+
+    /** The headline is the first unit that is not spam. A first sentence that returns in a list of key points is none. */
+    private void rescoreBulletedHeadlines(UnitTable table) {
+        int first = 0;
+        while (first < table.size() && table.get(first).prediction.ownSpamProbability() > 0.5) {
+            first++;
+        }
+        if (first == table.size() || !isHeadline(table.get(first))) {
+            return;
+        }
+        Unit headline = table.get(first);
+        CharBuffer title = withoutBullet(headline);
+        for (int i = first + 1; i < table.size(); i++) {
+            Unit unit = table.get(i);
+            int difference = Math.abs(unit.length() - headline.length());
+            if (difference > 0
+                    && difference <= LONGEST_BULLET
+                    && withoutBullet(unit).equals(title)) {
+                rescore(unit, table);
+            }
+        }
+    }
+
+    private boolean isHeadline(Unit unit) {
+        char[] chars = text.page().chars();
+        int length = Letters.weightedLength(chars, unit.start, unit.end);
+        return length >= minBulletedLength
+                && length <= MAX_HEADLINE_LENGTH
+                && (length <= MAX_HEADLINE_SENTENCE_LENGTH || chars[unit.end - 1] != '.');
+    }
+
+    private CharBuffer withoutBullet(Unit unit) {
+        Matcher bullet = BULLET.matcher(chars(unit));
+        int start = unit.start + (bullet.lookingAt() ? bullet.end() : 0);
+        return CharBuffer.wrap(text.page().chars(), start, unit.end - start);
     }
 
     /** Rescores a run of copied units if it is redundant, and returns their number. */

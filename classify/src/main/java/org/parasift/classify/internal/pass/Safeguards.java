@@ -9,9 +9,10 @@ import org.parasift.classify.internal.unrelated.Content;
 import org.parasift.classify.internal.unrelated.Evidence;
 import org.parasift.classify.internal.unrelated.Inputs;
 import org.parasift.classify.internal.unrelated.StoryInputs;
+import org.parasift.classify.internal.unrelated.StoryPitches;
 
 /**
- * Finds the reasons why a paragraph of one story may belong there although it reads like advertising or soft news.
+ * Finds the reasons why a paragraph of one story may belong there although it reads like a pitch or soft news.
  *
  * @param isSetApart tests whether markup sets the paragraph at a position in the story apart
  * @param isGeopolitics whether the story is about geopolitics, or the model treats all stories alike
@@ -36,6 +37,17 @@ record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart
         return forWords > 0 ? protection(Protection.Kind.WEAK_EVIDENCE, forWords) : Protection.NONE;
     }
 
+    /** Returns the same for a pitch, which neither fitting the story nor a round-up or live blog excuses. */
+    Protection of(StoryPitches.Suspect suspect, boolean isMixed) {
+        if (!suspect.readsLikePitch()) {
+            return protection(Protection.Kind.NO_EVIDENCE, Double.POSITIVE_INFINITY);
+        }
+        boolean hasStory = isMixed || form.continuesSentence(suspect.position());
+        double penalty = Math.max(forPlace(suspect.position()), penalty(PassSetting.PITCH_MIXED, hasStory))
+                + penalty(PassSetting.PITCH_OTHER_TOPIC, !isGeopolitics);
+        return penalty > 0 ? protection(Protection.Kind.STORY_FORM, penalty) : Protection.NONE;
+    }
+
     private boolean isClearAdvertisement(StoryInputs.Suspect suspect, Content content) {
         return content == Content.ADVERTISEMENT
                 && suspect.inputs().get(Evidence.ADVERTISEMENT) > settings.get(PassSetting.OTHER_TOPIC_ADVERTISEMENT);
@@ -48,12 +60,16 @@ record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart
     }
 
     private double forAnyContent(StoryInputs.Suspect suspect, Content content) {
-        int position = suspect.position();
         return greatest(
                 penalty(PassSetting.OTHER_TOPIC, !isGeopolitics),
                 penalty(PassSetting.SOFT_STORY, !suspect.standsOut()),
-                penalty(PassSetting.MARKUP, isSetApart.test(position)),
                 penalty(PassSetting.NOTICE, content == Content.NOTICE),
+                forPlace(suspect.position()));
+    }
+
+    private double forPlace(int position) {
+        return greatest(
+                penalty(PassSetting.MARKUP, isSetApart.test(position)),
                 penalty(PassSetting.HEADING, form.isHeading(position)),
                 penalty(PassSetting.QUOTATION, form.isQuotation(position)),
                 penalty(PassSetting.QUOTED_NAME, form.startsWithQuotedName(position)),

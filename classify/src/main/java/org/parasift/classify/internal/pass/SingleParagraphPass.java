@@ -1,5 +1,8 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -16,6 +19,9 @@ import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
+import org.parasift.classify.internal.score.UnrelatedScorer.Target;
+import org.parasift.classify.internal.settings.PassSetting;
+import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
 import org.parasift.classify.internal.unit.UnitScores;
@@ -25,6 +31,8 @@ import org.parasift.classify.internal.unrelated.Inputs;
 import org.parasift.classify.internal.unrelated.ParagraphWords;
 import org.parasift.classify.internal.unrelated.Regressions;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.unrelated.WordPairs;
+import org.parasift.classify.internal.unrelated.WordingModel;
 import org.parasift.classify.internal.weights.Logistic;
 
 /** Scores a paragraph that has no article to be compared with, by its words. Owned by one thread. */
@@ -40,19 +48,31 @@ public final class SingleParagraphPass implements Pass {
     private final Optional<Scorers> otherLanguages;
     private final UnaryOperator<String> identifier;
     private final UnitScores scores;
-    private final boolean keepsDoubtful;
+    private final DecisionPolicy policy;
+    private final double pitchPenalty;
+
+    /** Whether a doubtful topic raises the probability, as in formats 8 and 9. */
+    private final boolean hasFloor;
 
     private record Scorers(UnrelatedScorer asNotice, Optional<UnrelatedScorer> byTopic) {}
 
     public SingleParagraphPass(
-            TextModelScorer network, UnrelatedModel model, LanguageDetector detector, DecisionPolicy policy) {
+            TextModelScorer network,
+            UnrelatedModel model,
+            LanguageDetector detector,
+            DecisionPolicy policy,
+            PassSettings settings) {
         NetworkScorer weights = (NetworkScorer) network.model().scorer();
-        this.keepsDoubtful = policy.decide(Logistic.of(UnrelatedScorer.DOUBTFUL)) != Decision.DROP;
+        this.policy = policy;
+        this.pitchPenalty = settings.get(PassSetting.PITCH_ANY_TOPIC);
+        this.hasFloor =
+                model.wording().isEmpty() && policy.decide(Logistic.of(UnrelatedScorer.DOUBTFUL)) != Decision.DROP;
         this.network = network;
         this.reader = new UnrelatedScorer.Reader(
                 model,
                 network.text().page(),
                 new ParagraphWords(weights.network().vectors()),
+                new WordPairs(),
                 OutputLayer.logistic(network.outputLayer().labels()));
         this.english = scorers(model.english());
         this.otherLanguages = model.otherLanguages()
@@ -65,8 +85,8 @@ public final class SingleParagraphPass implements Pass {
 
     private Scorers scorers(Regressions regressions) {
         return new Scorers(
-                new UnrelatedScorer(reader, regressions.notice(), inputs),
-                regressions.topic().map(own -> new UnrelatedScorer(reader, own, inputs)));
+                new UnrelatedScorer(reader, Target.NOTICE, regressions.notice(), inputs),
+                regressions.topic().map(own -> new UnrelatedScorer(reader, Target.UNRELATED, own, inputs)));
     }
 
     @Override
@@ -119,6 +139,60 @@ public final class SingleParagraphPass implements Pass {
         }
         inputs.describe(reader.words(), network.text().length(), reader.model().content());
         inputs.setProbability(Evidence.NETWORK_SCORE, lowest);
+        if (reader.model().wording().isPresent()) {
+            replaceScores(table, reader.model().wording().get(), lowest);
+        } else {
+            correctScores(table, lowest);
+        }
+    }
+
+    /** Gives the paragraph a calibrated probability, unless other evidence than the network's gives a higher one. */
+    private void replaceScores(UnitTable table, WordingModel wording, double lowest) {
+        reader.pairs().read(reader.page(), 0, table.size() - 1);
+        inputs.describeWording(reader.pairs(), wording.weights());
+        List<UnrelatedScorer> kinds = new ArrayList<>();
+        kinds.add(new UnrelatedScorer(reader, Target.NOTICE, wording.boilerplate(), inputs));
+        Topic.Status topic = table.filteredTopic().status();
+        // A paragraph that the topic filter drops is left to it, so that the user can recover it in the same ways.
+        if (wording.softNews().isPresent() && topic != Topic.Status.NOT_CHECKED && topic != Topic.Status.OFF_TOPIC) {
+            inputs.setProbability(Evidence.TOPIC_SCORE, table.filteredTopic().probability());
+            kinds.add(new UnrelatedScorer(reader, Target.PITCH, wording.pitch(), inputs));
+            kinds.add(new UnrelatedScorer(
+                    reader, Target.UNRELATED, wording.softNews().get(), inputs));
+        } else {
+            kinds.add(new UnrelatedScorer(reader, Target.PITCH, wording.pitch().plus(-pitchPenalty), inputs));
+        }
+        UnrelatedScorer anyKind = sumOfOdds(kinds);
+        anyKind.select(0, table.size() - 1);
+        scores.compute(anyKind, 0);
+
+        for (int i = 0; i < table.size(); i++) {
+            Unit unit = table.get(i);
+            boolean isAttachedBoilerplate = drops(unit.scores.probability()) && !drops(lowest);
+            boolean mayLower = !isAttachedBoilerplate && !NetworkGuess.isOverruled(unit, network);
+            if (mayLower || scores.probability() > unit.prediction.ownSpamProbability()) {
+                unit.prediction.set(scores, table.filteredTopic());
+            }
+        }
+    }
+
+    /** Returns the scorer of the most probable kind of spam, with the odds of the others added. */
+    private static UnrelatedScorer sumOfOdds(List<UnrelatedScorer> kinds) {
+        UnrelatedScorer highest = Collections.max(kinds, Comparator.comparingDouble(UnrelatedScorer::logOdds));
+        double relativeOdds = 0;
+        for (UnrelatedScorer kind : kinds) {
+            relativeOdds += StrictMath.exp(kind.logOdds() - highest.logOdds());
+        }
+        highest.setOtherKinds(StrictMath.log(relativeOdds));
+        return highest;
+    }
+
+    private boolean drops(double probability) {
+        return policy.decide(probability) == Decision.DROP;
+    }
+
+    /** Revises only some of the network's scores, as formats 8 and 9 do. */
+    private void correctScores(UnitTable table, double lowest) {
         score(table, english, table.filteredTopic().status() != Topic.Status.NOT_CHECKED);
         // The network takes many headlines for teasers, so its score stands only if the wording confirms it.
         boolean isDoubted = lowest > Math.max(0.5, scores.probability()) && ShortItemPass.mayBeNews(table, network);
@@ -142,7 +216,7 @@ public final class SingleParagraphPass implements Pass {
                     topic == Topic.Status.NOT_CHECKED
                             ? 0.5
                             : table.filteredTopic().probability());
-            byTopic.setDoubtfulTopic(keepsDoubtful && topic == Topic.Status.REVIEW);
+            byTopic.setDoubtfulTopic(hasFloor && topic == Topic.Status.REVIEW);
             higher = byTopic.logOdds() > higher.logOdds() ? byTopic : higher;
         }
         higher.select(0, table.size() - 1);

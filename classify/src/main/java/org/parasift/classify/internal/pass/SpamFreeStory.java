@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import org.parasift.classify.internal.settings.PassSetting;
 import org.parasift.classify.internal.settings.PassSettings;
+import org.parasift.classify.internal.unrelated.Evidence;
+import org.parasift.classify.internal.unrelated.Inputs;
 import org.parasift.classify.internal.unrelated.ParagraphWords;
 import org.parasift.classify.internal.unrelated.StoryInputs;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
@@ -18,6 +20,7 @@ public final class SpamFreeStory {
 
     private final Page page;
     private final UnrelatedModel model;
+    private final ParagraphWords words;
     private final StoryInputs inputs;
     private final double spamProbability;
     private final double minLength;
@@ -26,7 +29,8 @@ public final class SpamFreeStory {
     public SpamFreeStory(Page page, UnrelatedModel model, SubwordVectors vectors, PassSettings settings) {
         this.page = page;
         this.model = model;
-        this.inputs = new StoryInputs(model.content(), vectors, new ParagraphWords(vectors));
+        this.words = new ParagraphWords(vectors);
+        this.inputs = new StoryInputs(model.content(), vectors, words);
         this.spamProbability = settings.get(PassSetting.TOPIC_SPAM);
         this.openingLength = settings.get(PassSetting.TOPIC_LONG_TEXT);
         this.minLength = settings.get(PassSetting.TOPIC_STORY_LENGTH);
@@ -50,6 +54,14 @@ public final class SpamFreeStory {
             }
         }
         return rest.equals(story) || !isLongEnough(rest) ? Optional.empty() : Optional.of(rest);
+    }
+
+    /** Returns whether the page, as one paragraph, reads more like politics than like advertising or soft news. */
+    boolean isHardNews() {
+        Inputs own = new Inputs();
+        words.read(page, 0, page.paragraphs() - 1);
+        own.describe(words, page.length(0), model.content());
+        return own.get(Evidence.SOFT_NEWS) < 0;
     }
 
     /** The topic model reads mostly the start of a story, so the rest is not worth scoring. */

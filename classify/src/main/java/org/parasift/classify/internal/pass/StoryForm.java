@@ -17,6 +17,10 @@ final class StoryForm {
     private static final int MAX_SUBHEADING = 60;
     private static final int MAX_SECTION_NAME = 30;
 
+    // The lengths of a hard-wrapped line.
+    private static final int MIN_WRAPPED = 50;
+    private static final int MAX_WRAPPED = 100;
+
     /** A text with this many times is a live blog. An article may have two: for its publication and its update. */
     private static final int ENTRIES = 3;
 
@@ -200,6 +204,14 @@ final class StoryForm {
     /** Returns whether that paragraph follows a line that is short enough to name a section. */
     boolean followsHeading(int position) {
         return position > 1 && followsStory(position) && isFragment(text(position - 1), MAX_SECTION_NAME);
+    }
+
+    /** Returns whether that paragraph continues a wrapped line that was not joined, as in a text in capitals. */
+    boolean continuesSentence(int position) {
+        String previous = position > 1 && followsStory(position) ? text(position - 1) : "";
+        return previous.length() > MIN_WRAPPED
+                && previous.length() < MAX_WRAPPED
+                && !SentenceBoundaries.isTerminated(previous, previous.length());
     }
 
     private static boolean isFragment(String line, int maxLength) {

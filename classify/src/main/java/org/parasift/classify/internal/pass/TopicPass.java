@@ -101,12 +101,21 @@ public final class TopicPass implements Pass {
                 reviseWithoutSpam(table, spamFree.get());
             }
             if (SingleParagraphPass.isSingleParagraph(table, textScorer.text())) {
-                topic.addUpToEvenOdds(settings.get(PassSetting.TOPIC_SINGLE_BONUS));
+                topic.addUpToEvenOdds(settings.get(PassSetting.TOPIC_SINGLE_BONUS) + bonusForHardNews(table));
             }
             table.setTopic(topic);
         } else {
             table.setTopic(ArticleTopic.NONE);
         }
+    }
+
+    private double bonusForHardNews(UnitTable table) {
+        double bonus = settings.get(PassSetting.TOPIC_ENGLISH_SINGLE_BONUS);
+        boolean applies = bonus != 0
+                && topic.isUnlikely()
+                && !table.isOtherLanguage()
+                && spamFree.filter(SpamFreeStory::isHardNews).isPresent();
+        return applies ? bonus : 0;
     }
 
     /** Selects all units if none is kept. Topic models without a multilingual part were trained on whole texts. */

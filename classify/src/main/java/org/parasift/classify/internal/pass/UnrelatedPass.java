@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -20,6 +23,7 @@ import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.Protection;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
+import org.parasift.classify.internal.score.UnrelatedScorer.Target;
 import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.settings.PassSetting;
 import org.parasift.classify.internal.settings.PassSettings;
@@ -30,15 +34,17 @@ import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.classify.internal.unrelated.ParagraphWords;
 import org.parasift.classify.internal.unrelated.Regression;
 import org.parasift.classify.internal.unrelated.StoryInputs;
+import org.parasift.classify.internal.unrelated.StoryPitches;
 import org.parasift.classify.internal.unrelated.TunableParagraph;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.unrelated.WordPairs;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
-/** Raises the spam probability of advertisements, and of paragraphs on another topic than their article. Owned by one thread. */
+/** Raises the spam probability of pitches, and of paragraphs on another topic than their article. Owned by one thread. */
 public final class UnrelatedPass implements Pass {
 
     /** A shorter paragraph often shares no word with its story. */
@@ -49,6 +55,7 @@ public final class UnrelatedPass implements Pass {
     private final UnrelatedScorer.Reader text;
     private final UnrelatedScorer.Reader blocks;
     private final StoryInputs inputs;
+    private final Optional<StoryPitches> pitches;
     private final PassSettings settings;
 
     /**
@@ -69,12 +76,15 @@ public final class UnrelatedPass implements Pass {
             DecisionPolicy policy,
             PassSettings settings) {
         ParagraphWords words = new ParagraphWords(vectors);
+        WordPairs pairs = new WordPairs();
         OutputLayer layer = OutputLayer.logistic(scorer.outputLayer().labels());
         this.scorer = scorer;
         this.policy = policy;
-        this.text = new UnrelatedScorer.Reader(model, scorer.text().page(), words, layer);
-        this.blocks = new UnrelatedScorer.Reader(model, new Page(), words, OutputLayer.logistic(MarkupScorer.LABELS));
+        this.text = new UnrelatedScorer.Reader(model, scorer.text().page(), words, pairs, layer);
+        this.blocks =
+                new UnrelatedScorer.Reader(model, new Page(), words, pairs, OutputLayer.logistic(MarkupScorer.LABELS));
         this.inputs = new StoryInputs(model.content(), vectors, words);
+        this.pitches = model.wording().map(own -> new StoryPitches(model.content(), own.weights(), words, pairs));
         this.settings = settings;
     }
 
@@ -147,47 +157,86 @@ public final class UnrelatedPass implements Pass {
         }
     }
 
-    /** Scores all paragraphs of a story, or only those that may get a notable probability. */
+    /**
+     * Scores all paragraphs of a story, or only those that may get a notable probability. A paragraph may get two scores:
+     * as unrelated, and as a pitch.
+     */
     private List<UnrelatedScorer> scorers(UnitTable table, Story story, boolean scoresAll) {
         UnrelatedScorer.Reader reader = story.reader;
         UnrelatedModel model = reader.model();
-        double[] changes = model.changes(reader.page(), story.paragraphs, reader.words());
+        double[] changes = model.changes(reader.page(), story.paragraphs, reader.words(), reader.pairs());
         IntPredicate isTaught = position -> scoresAll || changes[position] > Protection.MARGIN;
         List<StoryInputs.Suspect> suspects = inputs.suspects(reader.page(), story.paragraphs, isTaught);
         boolean opensSoftly = !suspects.isEmpty() && suspects.get(0).isSoftOpening();
+        List<StoryPitches.Suspect> likePitches = new ArrayList<>();
+        if (pitches.isPresent() && !table.isOtherLanguage()) {
+            likePitches.addAll(pitches.get().suspects(reader.page(), story.paragraphs, isTaught));
+        }
         if (!scoresAll) {
             suspects.removeIf(suspect -> !isNotable(
                     model.highestScore(suspect.inputs(), table.isOtherLanguage()), changes[suspect.position()]));
+            likePitches.removeIf(
+                    suspect -> !isNotable(pitchRegression(model).score(suspect.inputs()), changes[suspect.position()]));
         }
         boolean knowsLanguage = suspects.isEmpty()
                 || !table.isOtherLanguage()
                 || model.languages().contains(table.language());
         suspects.removeIf(suspect -> !knowsLanguage && !isTaught.test(suspect.position()));
-        if (suspects.isEmpty()) {
+        if (suspects.isEmpty() && likePitches.isEmpty()) {
             return List.of();
         }
 
-        StoryForm form =
-                new StoryForm(reader.page(), story.paragraphs, table.settings().title(), opensSoftly);
+        Safeguards safeguards = safeguards(table, story, opensSoftly);
+        List<UnrelatedScorer> scorers = new ArrayList<>();
+        for (StoryInputs.Suspect suspect : suspects) {
+            UnrelatedScorer own = asUnrelated(table, story, suspect);
+            own.setTuning(changes[suspect.position()]);
+            own.protect(safeguards.of(suspect, own.content(), knowsLanguage));
+            scorers.add(own);
+        }
+        for (StoryPitches.Suspect suspect : likePitches) {
+            UnrelatedScorer own = asPitch(table, story, suspect);
+            String paragraph = reader.page().paragraphText(own.paragraph());
+            own.setTuning(changes[suspect.position()]);
+            own.protect(safeguards.of(suspect, pitches.orElseThrow().isMixed(suspect, paragraph)));
+            scorers.add(own);
+        }
+        return scorers;
+    }
+
+    private Safeguards safeguards(UnitTable table, Story story, boolean opensSoftly) {
+        StoryForm form = new StoryForm(
+                story.reader.page(), story.paragraphs, table.settings().title(), opensSoftly);
         IntPredicate isSetApart = story.markup.get();
-        Safeguards safeguards = new Safeguards(
+        return new Safeguards(
                 settings,
                 form,
                 position -> isSetApart.test(story.firstUnit + story.paragraphs[position]),
                 isGeopolitics(table));
-        List<UnrelatedScorer> scorers = new ArrayList<>();
-        for (StoryInputs.Suspect suspect : suspects) {
-            int position = suspect.position();
-            Unit unit = table.get(story.firstUnit + story.paragraphs[position]);
-            int length = StoryInputs.length(reader.page(), story.paragraphs[position]);
-            Regression regression = model.inArticle(table.isOtherLanguage(), hasWeakEvidence(table, unit, length));
-            UnrelatedScorer own = new UnrelatedScorer(reader, regression, suspect.inputs());
-            own.select(story.paragraphs[position], story.paragraphs[position]);
-            own.setTuning(changes[position]);
-            own.protect(safeguards.of(suspect, own.content(), knowsLanguage));
-            scorers.add(own);
-        }
-        return scorers;
+    }
+
+    private static UnrelatedScorer asUnrelated(UnitTable table, Story story, StoryInputs.Suspect suspect) {
+        int paragraph = story.paragraphs[suspect.position()];
+        int length = StoryInputs.length(story.reader.page(), paragraph);
+        boolean isWeak = hasWeakEvidence(table, table.get(story.firstUnit + paragraph), length);
+        Regression regression = story.reader.model().inArticle(table.isOtherLanguage(), isWeak);
+        UnrelatedScorer scorer = new UnrelatedScorer(story.reader, Target.UNRELATED, regression, suspect.inputs());
+        scorer.select(paragraph, paragraph);
+        return scorer;
+    }
+
+    private UnrelatedScorer asPitch(UnitTable table, Story story, StoryPitches.Suspect suspect) {
+        int paragraph = story.paragraphs[suspect.position()];
+        boolean isWhole = table.get(story.firstUnit + paragraph).basis == Basis.PARAGRAPH;
+        Regression regression =
+                pitchRegression(story.reader.model()).plus(isWhole ? 0 : -settings.get(PassSetting.PITCH_PART));
+        UnrelatedScorer scorer = new UnrelatedScorer(story.reader, Target.PITCH, regression, suspect.inputs());
+        scorer.select(paragraph, paragraph);
+        return scorer;
+    }
+
+    private static Regression pitchRegression(UnrelatedModel model) {
+        return model.wording().orElseThrow().inArticle();
     }
 
     private static boolean isNotable(double score, double change) {
@@ -226,9 +275,13 @@ public final class UnrelatedPass implements Pass {
         // The pass has already run, so what it dropped belongs to the story that it saw.
         int[] story =
                 units(table, unit -> isKept(unit) || unit.prediction.scores().scorer() instanceof UnrelatedScorer);
-        return scorers(table, storyOfText(story, layout, source), true).stream()
-                .filter(own -> !table.get(own.paragraph()).basis.isUnreadable())
-                .map(own -> own.tunable(lines.getOrDefault(own.paragraph(), List.of())))
-                .toList();
+        SortedMap<Integer, TunableParagraph> byUnit = new TreeMap<>();
+        for (UnrelatedScorer own : scorers(table, storyOfText(story, layout, source), true)) {
+            int unit = own.paragraph();
+            if (!table.get(unit).basis.isUnreadable()) {
+                byUnit.merge(unit, own.tunable(lines.getOrDefault(unit, List.of())), TunableParagraph::or);
+            }
+        }
+        return List.copyOf(byUnit.values());
     }
 }

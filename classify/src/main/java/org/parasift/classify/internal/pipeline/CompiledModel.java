@@ -129,7 +129,7 @@ public record CompiledModel(
     Optional<Pass> singleParagraphPass(TextModelScorer scorer) {
         return unrelated
                 .filter(model -> settings.removesUnrelated())
-                .map(model -> new SingleParagraphPass(scorer, model, language.orElseThrow(), topicPolicy));
+                .map(model -> new SingleParagraphPass(scorer, model, language.orElseThrow(), topicPolicy, settings));
     }
 
     private SubwordVectors vectors() {

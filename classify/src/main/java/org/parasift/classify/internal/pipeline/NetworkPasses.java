@@ -45,7 +45,7 @@ public final class NetworkPasses implements PassFactory {
         }
         rescoring.add(new ErrorPagePass(scorer, network.hasSafeguards()));
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
-            rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE));
+            rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE, model.settings()));
         }
         rescoring.add(new EndingPass(scorer, model.settings()));
         rescoring.add(model.singleTextPass(scorer));

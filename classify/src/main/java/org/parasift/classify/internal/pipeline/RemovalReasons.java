@@ -15,6 +15,7 @@ import org.parasift.classify.internal.score.SingleTextScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
 import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unrelated.Content;
 
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {
@@ -69,6 +70,9 @@ public final class RemovalReasons {
     private static String ofUnrelated(UnrelatedScorer scorer) {
         if (scorer.isTaught()) {
             return TAUGHT;
+        }
+        if (scorer.isPitch() && scorer.content() != Content.ADVERTISEMENT) {
+            return "sales pitch, appeal or prompt";
         }
         return switch (scorer.content()) {
             case SOFT_NEWS, INSERTION -> "unrelated to the topic";

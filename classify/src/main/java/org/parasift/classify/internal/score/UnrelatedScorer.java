@@ -14,6 +14,8 @@ import org.parasift.classify.internal.unrelated.Regression;
 import org.parasift.classify.internal.unrelated.TunableParagraph;
 import org.parasift.classify.internal.unrelated.TuningFeatures;
 import org.parasift.classify.internal.unrelated.UnrelatedModel;
+import org.parasift.classify.internal.unrelated.UnrelatedTuning;
+import org.parasift.classify.internal.unrelated.WordPairs;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.Page;
 
@@ -22,23 +24,39 @@ public final class UnrelatedScorer implements UnitScorer {
     /** Below this probability, a unit keeps the score and the explanation that it has. */
     public static final double NOTABLE = 0.05;
 
-    /** The lowest score of a paragraph whose topic is under review: just above the default review threshold. */
+    /** The lowest score of a paragraph whose topic is under review, in formats 8 and 9: just above the review threshold. */
     public static final double DOUBTFUL = -1.375;
 
     private final Reader reader;
+    private final Target target;
     private final Regression regression;
     private final Inputs inputs;
     private int first;
     private int last;
     private Protection protection = Protection.NONE;
     private double tuning;
+    private double otherKinds;
     private boolean hasDoubtfulTopic;
 
-    /** What the scorers of one page share. */
-    public record Reader(UnrelatedModel model, Page page, ParagraphWords words, OutputLayer outputLayer) {}
+    /** The spam that a regression finds. */
+    public enum Target {
+        /** Advertisements, soft news, and whatever else is not about the topic. */
+        UNRELATED,
 
-    public UnrelatedScorer(Reader reader, Regression regression, Inputs inputs) {
+        /** Notices and other boilerplate. */
+        NOTICE,
+
+        /** Advertisements, scams, appeals and prompts, on any topic. */
+        PITCH
+    }
+
+    /** What the scorers of one page share. */
+    public record Reader(
+            UnrelatedModel model, Page page, ParagraphWords words, WordPairs pairs, OutputLayer outputLayer) {}
+
+    public UnrelatedScorer(Reader reader, Target target, Regression regression, Inputs inputs) {
         this.reader = reader;
+        this.target = target;
         this.regression = regression;
         this.inputs = inputs;
     }
@@ -64,6 +82,11 @@ public final class UnrelatedScorer implements UnitScorer {
         tuning = change;
     }
 
+    /** Sets what the odds of other kinds of spam add to the log-odds. */
+    public void setOtherKinds(double change) {
+        otherKinds = Regression.fixedPoint(change);
+    }
+
     /** Sets whether the topic filter marks the paragraph for review, which its probability should then show. */
     public void setDoubtfulTopic(boolean isDoubtful) {
         hasDoubtfulTopic = isDoubtful;
@@ -74,8 +97,8 @@ public final class UnrelatedScorer implements UnitScorer {
     }
 
     private double untuned() {
-        double score = hasDoubtfulTopic ? Math.max(DOUBTFUL, regression.score(inputs)) : regression.score(inputs);
-        return protection.applyTo(score);
+        double score = regression.score(inputs) + otherKinds;
+        return protection.applyTo(hasDoubtfulTopic ? Math.max(DOUBTFUL, score) : score);
     }
 
     private double beforeIncrease() {
@@ -100,11 +123,15 @@ public final class UnrelatedScorer implements UnitScorer {
 
     /** Returns what the paragraph is most like. */
     public Content content() {
-        if (reader.model.findsNotices(regression)
-                || inputs.get(Evidence.NOTICE) > Math.max(0, inputs.get(Evidence.ADVERTISEMENT))) {
+        if (target == Target.NOTICE || inputs.get(Evidence.NOTICE) > Math.max(0, inputs.get(Evidence.ADVERTISEMENT))) {
             return Content.NOTICE;
         }
         return inputs.isAdvertisement() ? Content.ADVERTISEMENT : Content.SOFT_NEWS;
+    }
+
+    /** Returns whether the paragraph is scored as a pitch, or has the wording of one. */
+    public boolean isPitch() {
+        return target == Target.PITCH || inputs.get(Evidence.PITCH) > 0;
     }
 
     @Override
@@ -126,12 +153,17 @@ public final class UnrelatedScorer implements UnitScorer {
     @Override
     public Explanation explain(Verdict verdict, int unit, int output) {
         reader.words.read(reader.page, first, last);
+        reader.pairs.read(reader.page, first, last);
         char[] chars = reader.page.chars();
-        Map<String, Double> terms = regression.terms(inputs, reader.model.content(), reader.words, chars);
-        if (tuning != 0) {
-            reader.model.tuning().orElseThrow().explain(tuning, reader.words, chars, terms);
+        Map<String, Double> terms = regression.terms(inputs, reader.model.wordTerms(reader.words, reader.pairs, chars));
+        if (otherKinds != 0) {
+            terms.put("unrelated:other-kinds", otherKinds);
         }
-        double limit = logOdds() - tuning - regression.score(inputs);
+        if (tuning != 0) {
+            terms.put(UnrelatedTuning.FEATURE, tuning);
+            reader.model.tuning().ifPresent(own -> own.explain(tuning, reader.words, chars, terms));
+        }
+        double limit = logOdds() - tuning - otherKinds - regression.score(inputs);
         if (limit != 0) {
             terms.put(protection.kind() == Protection.Kind.NONE ? "unrelated:doubtful" : "unrelated:protected", limit);
         }

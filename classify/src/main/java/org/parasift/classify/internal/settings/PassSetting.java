@@ -14,6 +14,10 @@ public enum PassSetting {
     TOPIC_LONG_MIN("topic.long-min-probability", 0),
     TOPIC_LONG_MAX("topic.long-max-probability", 0),
     TOPIC_SINGLE_BONUS("topic.single-bonus", 0),
+    TOPIC_ENGLISH_SINGLE_BONUS("topic.english-single-bonus", 0),
+
+    /** The length from which a headline's copy after a bullet is dropped. By default, none is. */
+    BULLETED_HEADLINE("repeat.bulleted-headline-characters"),
 
     /** If 0, the scores for unrelated paragraphs serve only the topic filter. */
     REMOVES_UNRELATED("unrelated.enabled", 1),
@@ -21,6 +25,16 @@ public enum PassSetting {
     /** The topic probability below which an article keeps its soft news. At 1, every article does. */
     SOFT_NEWS_TOPIC("unrelated.topic-probability", 0),
     OTHER_TOPIC_ADVERTISEMENT("unrelated.advertisement-margin", 0),
+
+    /** Subtracted from the log-odds of a pitch in a segment or in joined lines. */
+    PITCH_PART("pitch.part-penalty", 0),
+
+    /** The same in a single paragraph that may be on any topic, such as advice or a product review. */
+    PITCH_ANY_TOPIC("pitch.any-topic-penalty", 0),
+
+    // The most that is subtracted in an article on another topic, and in a line that also has story text.
+    PITCH_OTHER_TOPIC("pitch.other-topic-penalty", 0),
+    PITCH_MIXED("pitch.mixed-line-penalty", 0),
 
     /** The spam probability from which a unit belongs to a doubtful ending. At 1, none does. */
     ENDING_DOUBTFUL("ending.doubtful-probability", 1),

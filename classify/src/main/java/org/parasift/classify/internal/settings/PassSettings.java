@@ -78,6 +78,9 @@ public final class PassSettings {
     /** Returns the settings for a replaced topic model. One for another topic cannot tell what is geopolitics. */
     public PassSettings forTopicModel(boolean hasSameTopic) {
         PassSettings own = isDefault() ? this : with(PassSetting.TOPIC_SINGLE_BONUS, 0);
+        if (get(PassSetting.TOPIC_ENGLISH_SINGLE_BONUS) != 0) {
+            own = own.with(PassSetting.TOPIC_ENGLISH_SINGLE_BONUS, 0);
+        }
         return needsTopic() && !hasSameTopic ? own.with(PassSetting.SOFT_NEWS_TOPIC, 1) : own;
     }
 

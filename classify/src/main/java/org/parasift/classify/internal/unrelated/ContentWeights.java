@@ -56,7 +56,7 @@ public final class ContentWeights {
         return new ContentWeights(biases.clone(), steps, levels);
     }
 
-    private static float largest(float[] weights) {
+    static float largest(float[] weights) {
         float largest = Float.MIN_NORMAL;
         for (float weight : weights) {
             largest = Math.max(largest, Math.abs(weight));

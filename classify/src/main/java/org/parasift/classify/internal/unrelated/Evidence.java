@@ -46,14 +46,23 @@ public enum Evidence {
 
     // The log-odds that the other models give a single paragraph.
     NETWORK_SCORE("unrelated:network"),
-    TOPIC_SCORE("unrelated:topic");
+    TOPIC_SCORE("unrelated:topic"),
+
+    // The paragraph's wording scores, and the median pitch score of the other paragraphs, which is high in a speech.
+    PITCH(Wording.PITCH),
+    BOILERPLATE(Wording.BOILERPLATE),
+    STORY_PITCH(Group.STORY);
 
     public static final List<Evidence> ALL = List.of(values());
 
-    /** The feature that explanations add this input to. A content score has none, because it is split into words. */
+    /** The number of inputs that the regressions outside a {@link WordingModel} store. */
+    static final int WITHOUT_WORDING = ALL.indexOf(PITCH);
+
+    /** The feature that explanations add this input to. A content or wording score has none: it is split into words. */
     final String feature;
 
     final @Nullable Content content;
+    final @Nullable Wording wording;
 
     /** Lower content scores count as this one. */
     final double floor;
@@ -69,12 +78,21 @@ public enum Evidence {
     Evidence(Content content, double floor) {
         this.feature = "";
         this.content = content;
+        this.wording = null;
         this.floor = floor;
+    }
+
+    Evidence(Wording wording) {
+        this.feature = "";
+        this.content = null;
+        this.wording = wording;
+        this.floor = 0;
     }
 
     Evidence(String feature) {
         this.feature = feature;
         this.content = null;
+        this.wording = null;
         this.floor = 0;
     }
 }

@@ -23,6 +23,12 @@ public final class Inputs {
         set(Evidence.WORD_WEIGHT, StrictMath.log(words.norm()));
     }
 
+    /** Sets the inputs that depend on a paragraph's word pairs. Call {@link #describe} first. */
+    public void describeWording(WordPairs pairs, WordingWeights weights) {
+        set(Evidence.PITCH, weights.score(Wording.PITCH, pairs));
+        set(Evidence.BOILERPLATE, weights.score(Wording.BOILERPLATE, pairs));
+    }
+
     /** Sets an input to the bounded log-odds of a probability. */
     public void setProbability(Evidence input, double probability) {
         set(input, Math.max(-CERTAIN, Math.min(CERTAIN, StrictMath.log(probability / (1 - probability)))));

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.unrelated;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.parasift.classify.internal.format.ModelReader;
@@ -47,20 +48,24 @@ public final class Regression {
         return weights[input.ordinal()] * (inputs.get(input) - means[input.ordinal()]);
     }
 
+    /** Splits a content or wording score into words. */
+    public interface WordTerms {
+        /** Adds each word's part of an input, multiplied by the input's weight, to the terms. */
+        void add(Evidence input, double weight, Map<String, Double> terms);
+    }
+
     /** Returns the bias, the words and the groups of other inputs by feature name. They sum exactly to the score. */
-    public Map<String, Double> terms(Inputs inputs, ContentWeights content, ParagraphWords words, char[] chars) {
+    public Map<String, Double> terms(Inputs inputs, WordTerms words) {
         Map<String, Double> terms = new LinkedHashMap<>(Map.of("bias", 0.0));
         for (Evidence input : Evidence.ALL) {
             double weight = weights[input.ordinal()];
             if (weight == 0) {
                 continue;
             }
-            if (input.content == null) {
+            if (!input.feature.isEmpty()) {
                 terms.merge(input.feature, term(input, inputs), Double::sum);
-            } else if (inputs.get(input) > input.floor) {
-                for (int i = 0; i < words.size(); i++) {
-                    terms.merge(words.feature(i, chars), weight * content.term(input.content, words, i), Double::sum);
-                }
+            } else if (input.wording != null || inputs.get(input) > input.floor) {
+                words.add(input, weight, terms);
             }
         }
         terms.replaceAll((feature, term) -> fixedPoint(term));
@@ -74,15 +79,17 @@ public final class Regression {
         return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
     }
 
-    void write(ModelWriter to) throws IOException {
+    /** Writes the first inputs. The others must have no weight. */
+    void write(ModelWriter to, int inputs) throws IOException {
         to.writeDouble(bias);
-        to.writeEach(weights.length, i -> to.writeDouble(weights[i]));
-        to.writeEach(means.length, i -> to.writeDouble(means[i]));
+        to.writeEach(inputs, i -> to.writeDouble(weights[i]));
+        to.writeEach(inputs, i -> to.writeDouble(means[i]));
     }
 
-    static Regression read(ModelReader from) {
-        int inputs = Evidence.ALL.size();
+    static Regression read(ModelReader from, int inputs) {
         return new Regression(
-                from.readDouble("bias"), from.readDoubles(inputs, "weights"), from.readDoubles(inputs, "means"));
+                from.readDouble("bias"),
+                Arrays.copyOf(from.readDoubles(inputs, "weights"), Evidence.ALL.size()),
+                Arrays.copyOf(from.readDoubles(inputs, "means"), Evidence.ALL.size()));
     }
 }

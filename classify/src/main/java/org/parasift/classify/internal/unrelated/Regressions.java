@@ -16,26 +16,28 @@ import org.parasift.classify.internal.format.ModelWriter;
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public record Regressions(Regression inArticle, Regression cautious, Regression notice, Optional<Regression> topic) {
 
+    private static final int INPUTS = Evidence.WITHOUT_WORDING;
+
     Regressions withoutTopic() {
         return new Regressions(inArticle, cautious, notice, Optional.empty());
     }
 
     public void write(ModelWriter to) throws IOException {
-        inArticle.write(to);
-        cautious.write(to);
-        notice.write(to);
+        inArticle.write(to, INPUTS);
+        cautious.write(to, INPUTS);
+        notice.write(to, INPUTS);
         to.writeBoolean(topic.isPresent());
         if (topic.isPresent()) {
-            topic.get().write(to);
+            topic.get().write(to, INPUTS);
         }
     }
 
     public static Regressions read(ModelReader from) {
-        Regression inArticle = Regression.read(from);
-        Regression cautious = Regression.read(from);
-        Regression notice = Regression.read(from);
+        Regression inArticle = Regression.read(from, INPUTS);
+        Regression cautious = Regression.read(from, INPUTS);
+        Regression notice = Regression.read(from, INPUTS);
         boolean hasTopic = from.readChoice(2, "regression for single paragraphs") == 1;
         return new Regressions(
-                inArticle, cautious, notice, hasTopic ? Optional.of(Regression.read(from)) : Optional.empty());
+                inArticle, cautious, notice, hasTopic ? Optional.of(Regression.read(from, INPUTS)) : Optional.empty());
     }
 }

@@ -17,6 +17,9 @@ import org.parasift.features.internal.network.SubwordVectors;
  */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class UnrelatedTuning {
+    /** Names the part of a change that an explanation does not attribute to words. */
+    public static final String FEATURE = "fine-tuning";
+
     /** This quantile is in the story even if half of the paragraphs are spam. */
     private static final double STORY_QUANTILE = 0.3;
 
@@ -105,7 +108,7 @@ public final class UnrelatedTuning {
             terms.merge(words.feature(i, chars), term, Double::sum);
             rest -= term;
         }
-        terms.put("fine-tuning", rest);
+        terms.put(FEATURE, rest);
     }
 
     private double along(float[] vector) {

@@ -1,9 +1,10 @@
 /**
- * Scores advertisements and paragraphs on another topic. Internal to Parasift, and may change in any release.
+ * Scores pitches and paragraphs on another topic. Internal to Parasift, and may change in any release.
  *
  * <p>Start with {@link org.parasift.classify.internal.unrelated.UnrelatedModel}. Its {@code ContentWeights} score what the
  * {@code ParagraphWords} say. {@code StoryInputs} compares a paragraph with its article, and a {@code Regression} turns the
- * resulting {@code Inputs} into the log-odds of spam.
+ * resulting {@code Inputs} into the log-odds of spam. The {@code WordingModel} does the same for English
+ * {@code WordPairs}, with {@code StoryPitches} in place of {@code StoryInputs}.
  */
 @NullMarked
 package org.parasift.classify.internal.unrelated;

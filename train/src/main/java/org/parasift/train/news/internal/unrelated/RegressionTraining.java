@@ -34,6 +34,15 @@ final class RegressionTraining {
         this.unused = Set.of(unused);
     }
 
+    /** Creates an empty problem that ignores all but some inputs. */
+    static RegressionTraining reading(String name, Evidence... used) {
+        return new RegressionTraining(
+                name,
+                Evidence.ALL.stream()
+                        .filter(input -> !List.of(used).contains(input))
+                        .toArray(Evidence[]::new));
+    }
+
     /** Adds copies of an example, since LibLinear has no example weights. */
     void add(Inputs inputs, boolean isSpam, int copies) {
         rows.addAll(Collections.nCopies(copies, new Row(inputs, isSpam)));

@@ -8,10 +8,9 @@ import org.parasift.text.Article;
 /**
  * An article or a single paragraph for training.
  *
- * @param isWritten whether a language model wrote it for this pass
  * @param group equal for texts from one document, which must share a cross-validation fold
  */
-record Text(String language, Subject subject, boolean isWritten, String group, List<Line> lines) {
+record Text(String language, Subject subject, Source source, String group, List<Line> lines) {
     static final int FOLDS = 4;
 
     /** What the story lines are about. */
@@ -22,15 +21,33 @@ record Text(String language, Subject subject, boolean isWritten, String group, L
         ANY
     }
 
+    /** Where the text and the kinds of its lines come from. */
+    enum Source {
+        /** A language model wrote it. */
+        WRITTEN,
+        /** It is real, and has labels. */
+        LABELLED,
+        /** It is real, and its lines are assumed to be story. */
+        UNLABELLED
+    }
+
     enum Kind {
         STORY,
         DIGRESSION,
         SOFT_NEWS,
         ADVERTISEMENT,
-        NOTICE;
+        NOTICE,
+        /** A byline, a credit, navigation, or a headline with a pointer such as "Read more". */
+        BOILERPLATE,
+        /** A teaser, a repeat or the prose of another story, which on its own reads like story text. */
+        MISPLACED;
 
         boolean isSpam() {
             return this != STORY && this != DIGRESSION;
+        }
+
+        boolean isPitch() {
+            return this == ADVERTISEMENT || this == NOTICE;
         }
     }
 
@@ -40,12 +57,16 @@ record Text(String language, Subject subject, boolean isWritten, String group, L
         return new SplittableRandom(group.hashCode()).nextInt(FOLDS);
     }
 
+    boolean isWritten() {
+        return source == Source.WRITTEN;
+    }
+
     boolean isEnglish() {
         return language.equals(LanguageDetector.ENGLISH);
     }
 
     Text with(List<Line> others) {
-        return new Text(language, subject, isWritten, group, others);
+        return new Text(language, subject, source, group, others);
     }
 
     Article article() {

@@ -1,6 +1,5 @@
 package org.parasift.train.news.internal.unrelated;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,16 +12,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.markup.JsonLines;
 import org.parasift.train.news.internal.builtin.WrittenLine;
 import org.parasift.train.news.internal.examples.Kinds;
 import org.parasift.train.news.internal.examples.NewsExamples;
@@ -32,6 +28,7 @@ import org.parasift.train.news.internal.generators.Sources;
 import org.parasift.train.news.internal.generators.Story;
 import org.parasift.train.news.internal.unrelated.Text.Kind;
 import org.parasift.train.news.internal.unrelated.Text.Line;
+import org.parasift.train.news.internal.unrelated.Text.Source;
 import org.parasift.train.news.internal.unrelated.Text.Subject;
 import org.parasift.train.topic.TopicArticle;
 import org.parasift.train.topic.TopicLabel;
@@ -45,8 +42,9 @@ public final class UnrelatedData {
     private static final List<String> WRITTEN =
             List.of("synthetic/unrelated-articles.jsonl", "synthetic/unrelated-paragraphs.jsonl");
 
-    /** Replaces every address in the real paragraphs, and so would give them away. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\S*example\\.com\\S*");
+    // The files that train only the word pairs: real pitches, and model-written ones with story that resembles them.
+    private static final String PITCHES = "unrelated/pitches.jsonl.xz";
+    private static final String WRITTEN_PITCHES = "synthetic/pitches.jsonl";
 
     private static final int MAX_LINES = 60;
 
@@ -57,6 +55,7 @@ public final class UnrelatedData {
     private static final double ON_TOPIC = 0.8;
 
     private final List<Text> texts = new ArrayList<>();
+    private final WordingTexts wording = new WordingTexts();
     private final SortedMap<String, String> hashes = new TreeMap<>();
     private final Set<String> articles = new HashSet<>();
     private final ParagraphClassifier classifier;
@@ -78,56 +77,26 @@ public final class UnrelatedData {
         return texts;
     }
 
+    /** Returns the English texts that train the word pairs. */
+    List<Text> wordingTexts() {
+        return wording.with(texts, settings);
+    }
+
     /** Returns the SHA-256 hash of each file that {@link #readFiles} has read. */
     SortedMap<String, String> hashes() {
         return hashes;
     }
 
-    /** Reads the files that only this pass needs, and throws {@link InputException} if one is malformed. */
+    /** Reads the files that only this pass needs, and throws an exception if one is malformed. */
     public void readFiles(Path dataFolder, Path labelFolder) throws IOException {
-        Path real = dataFolder.resolve(PARAGRAPHS);
-        JsonLines.read(real, List.of("text", "kind", "language", "doc"), hashes, (json, number) -> {
-            String text = PLACEHOLDER.matcher(json.path("text").asText()).replaceAll("");
-            Line line = new Line(kind(json.path("kind").asText(), real, number), text);
-            add(new Text(
-                    json.path("language").asText(),
-                    Subject.ANY,
-                    false,
-                    json.path("doc").asText(),
-                    List.of(line)));
-        });
+        TextFiles.real(dataFolder.resolve(PARAGRAPHS), List.of("text", "kind", "language", "doc"), hashes)
+                .forEach(this::add);
         for (String name : WRITTEN) {
-            Path file = labelFolder.resolve(name);
-            JsonLines.read(
-                    file, List.of("language", "topic"), hashes, (json, number) -> add(written(json, file, number)));
+            TextFiles.written(labelFolder.resolve(name), hashes).forEach(this::add);
         }
-    }
-
-    private static Text written(JsonNode json, Path file, long number) {
-        List<Line> lines = new ArrayList<>();
-        for (JsonNode line : json.path("lines")) {
-            lines.add(new Line(
-                    kind(line.path(0).asText(), file, number), line.path(1).asText()));
-        }
-        if (lines.isEmpty() || lines.stream().anyMatch(line -> line.text().isBlank())) {
-            throw new InputException(file.toString(), number, "a text is missing", "lines of [kind, text]");
-        }
-        Subject subject = json.path("topic").asText().equals("geopolitics") ? Subject.GEOPOLITICS : Subject.ANY;
-        return new Text(
-                json.path("language").asText(), subject, true, lines.get(0).text(), lines);
-    }
-
-    private static Kind kind(String name, Path file, long number) {
-        return switch (name) {
-            case "story" -> Kind.STORY;
-            case "digression" -> Kind.DIGRESSION;
-            case "celebrity", "entertainment", "gadget", "lifestyle", "recipe", "sport" -> Kind.SOFT_NEWS;
-            case "advert", "comment-spam" -> Kind.ADVERTISEMENT;
-            case "notice" -> Kind.NOTICE;
-            default ->
-                throw new InputException(
-                        file.toString(), number, "kind '" + name + "'", "one that train/labels/README.md lists");
-        };
+        TextFiles.real(dataFolder.resolve(PITCHES), List.of("text", "kind"), hashes)
+                .forEach(wording::add);
+        TextFiles.written(labelFolder.resolve(WRITTEN_PITCHES), hashes).forEach(wording::add);
     }
 
     /** Adds the articles that train the topic model. */
@@ -154,6 +123,7 @@ public final class UnrelatedData {
             }
         }
         addNotices(sources);
+        wording.addSources(sources, this::isOnTopic);
     }
 
     private boolean isOnTopic(Article article) {
@@ -170,7 +140,7 @@ public final class UnrelatedData {
         articles.add(story.id());
         Subject otherwise = political.contains(story.id()) ? Subject.POLITICS : Subject.ANY;
         Subject subject = isGeopolitics.test(article) ? Subject.GEOPOLITICS : otherwise;
-        add(new Text(story.language(), subject, false, story.id(), kept));
+        add(new Text(story.language(), subject, Source.UNLABELLED, story.id(), kept));
     }
 
     private void addNotices(Sources sources) {
@@ -189,7 +159,7 @@ public final class UnrelatedData {
                 && (language.equals(LanguageDetector.ENGLISH)
                         || settings.list("unrelated.languages").contains(language))) {
             List<Line> lines = List.of(new Line(Kind.NOTICE, line.text()));
-            into.putIfAbsent(line.text(), new Text(language, Subject.ANY, false, group, lines));
+            into.putIfAbsent(line.text(), new Text(language, Subject.ANY, Source.LABELLED, group, lines));
         }
     }
 

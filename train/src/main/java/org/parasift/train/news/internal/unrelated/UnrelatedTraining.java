@@ -3,6 +3,7 @@ package org.parasift.train.news.internal.unrelated;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -73,7 +74,7 @@ public final class UnrelatedTraining {
         Model model = NetworkRows.withPassSettings(base, passSettings(settings));
         Map<String, String> manifest = new TreeMap<>(model.manifest());
         data.hashes().forEach((file, hash) -> manifest.put("unrelated.sha256." + file, hash));
-        UnrelatedModel unrelated = new UnrelatedTraining(model, settings).fit(data.texts(), manifest);
+        UnrelatedModel unrelated = new UnrelatedTraining(model, settings).fit(data, manifest);
         return NetworkRows.withUnrelated(model, unrelated).withManifest(manifest);
     }
 
@@ -83,12 +84,15 @@ public final class UnrelatedTraining {
                 .collect(Collectors.toMap(PassSetting::key, setting -> settings.number("passes." + setting.key()))));
     }
 
-    private UnrelatedModel fit(List<Text> texts, Map<String, String> manifest) {
+    private UnrelatedModel fit(UnrelatedData data, Map<String, String> manifest) {
+        List<Text> texts = data.texts();
         ContentTraining content = new ContentTraining(texts, vectors, settings);
         Map<Integer, List<Text>> folds =
                 texts.stream().collect(Collectors.groupingBy(Text::fold, TreeMap::new, Collectors.toList()));
+        SortedMap<Integer, ContentWeights> withoutFold = new TreeMap<>();
         folds.forEach((fold, heldOut) -> {
             ContentWeights weights = content.fit(text -> text.fold() != fold);
+            withoutFold.put(fold, weights);
             addArticles(heldOut, weights);
             heldOut.forEach(text -> addSingleParagraphs(text, weights));
         });
@@ -101,7 +105,9 @@ public final class UnrelatedTraining {
                         ? Optional.of(otherLanguages.fit(transferred, settings, manifest))
                         : Optional.empty(),
                 settings.list("unrelated.languages"),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(new WordingTraining(classifier, vectors, settings)
+                        .fit(data.wordingTexts(), withoutFold, manifest)));
     }
 
     /** Only English has enough real spam. In other languages, a regression would learn to recognize model-written text. */

@@ -3,7 +3,8 @@
  *
  * <p>Start with {@link org.parasift.train.news.internal.unrelated.UnrelatedTraining}. {@code UnrelatedData} collects each
  * {@code Text}, and {@code ContentTraining} fits the word weights. {@code Insertions} then generates the articles from which a
- * {@code RegressionTraining} learns what is out of place.
+ * {@code RegressionTraining} learns what is out of place. {@code WordingTraining} and {@code PairTraining} do the same
+ * for the English word pairs, on the texts of {@code WordingTexts}.
  */
 @NullMarked
 package org.parasift.train.news.internal.unrelated;

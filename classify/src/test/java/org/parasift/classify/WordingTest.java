@@ -1,0 +1,269 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+import static org.parasift.classify.HandSetPass.ENDING;
+import static org.parasift.classify.HandSetPass.HEADLINE;
+import static org.parasift.classify.HandSetPass.SPORT;
+import static org.parasift.classify.HandSetPass.STORY;
+import static org.parasift.classify.HandSetPass.TRAFFIC;
+import static org.parasift.classify.HandSetPass.alone;
+import static org.parasift.classify.HandSetPass.article;
+import static org.parasift.classify.HandSetPass.cleaner;
+import static org.parasift.classify.HandSetPass.reasons;
+import static org.parasift.classify.HandSetPass.regression;
+import static org.parasift.classify.HandSetPass.tuned;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.settings.PassSetting;
+import org.parasift.classify.internal.settings.PassSettings;
+import org.parasift.classify.internal.unrelated.Evidence;
+import org.parasift.classify.internal.unrelated.TaughtSpam;
+import org.parasift.classify.internal.unrelated.WordPairs;
+import org.parasift.classify.internal.unrelated.Wording;
+import org.parasift.classify.internal.unrelated.WordingModel;
+import org.parasift.classify.internal.unrelated.WordingWeights;
+import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.features.Page;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.token.Tokenizer;
+
+/** Tests pitches and single paragraphs with hand-set weights for two word pairs, and a network of constant scores. */
+class WordingTest {
+    private static final String PITCH =
+            "The ceasefire between Israel and Egypt is at risk, so send money to our wallet.";
+    private static final String PITCH_REASON = "sales pitch, appeal or prompt";
+    private static final String TAUGHT_REASON = "resembles text labelled as spam";
+    private static final String CLICKBAIT =
+            "The secret weapon that has Cairo terrified, and why nobody is talking about it";
+
+    private static final Model MODEL = withWording(HandSetPass.MODEL);
+
+    private static Model withWording(Model model) {
+        float[][] weights = new float[Wording.COUNT][WordPairs.ROWS];
+        weights[Wording.PITCH.ordinal()][pair("send money")] = 120;
+        weights[Wording.BOILERPLATE.ordinal()][pair("read more")] = 120;
+        WordingModel wording = new WordingModel(
+                WordingWeights.of(new float[] {-8, -8}, weights),
+                regression(Evidence.PITCH),
+                regression(Evidence.BOILERPLATE),
+                regression(Evidence.PITCH),
+                Optional.of(regression(Evidence.SOFT_NEWS)),
+                TaughtSpam.NONE);
+        return NetworkRows.withUnrelated(model, model.unrelated().orElseThrow().withWording(wording));
+    }
+
+    /** The features of two words are the start with the first, the first, their pair, and so on. */
+    private static int pair(String twoWords) {
+        return rows(twoWords).get(2);
+    }
+
+    private static List<Integer> rows(String text) {
+        Page page = new Page();
+        page.open(text, Tokenizer.standard());
+        WordPairs pairs = new WordPairs();
+        pairs.read(page, 0, 0);
+        return IntStream.range(0, pairs.size()).mapToObj(pairs::row).toList();
+    }
+
+    private static Model taught(Model model, List<String> spam, List<String> story) {
+        return NetworkRows.withTaughtSpam(model, spam, story);
+    }
+
+    private static void assertSumsToScore(Explanation why) {
+        assertThat(why.reasons().stream().mapToDouble(Reason::contribution).sum())
+                .isEqualTo(why.score());
+        assertThat(why.verdict().probability("spam")).isEqualTo(Logistic.of(why.score()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "SEND £5 — “now” | send $20 - \"now\"",
+                "Visit https://example.com/offer today | Visit today",
+                "See pic.twitter.com/a1?b=2 | See"
+            })
+    void caseNumbersAddressesAndTypographyAreNoFeatures(String one, String other) {
+        assertThat(rows(one)).isEqualTo(rows(other));
+    }
+
+    @Test
+    void theOrderOfWordsAndMarksAreFeatures() {
+        assertThat(pair("send money")).isNotEqualTo(pair("money send"));
+        assertThat(rows("Read more: talks")).isNotEqualTo(rows("Read more talks"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"word ", "!", "a, ", "😀"})
+    void onlyTheStartOfALongParagraphIsRead(String part) {
+        assertThat(rows(part.repeat(500) + " send money")).isEqualTo(rows(part.repeat(200)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                PITCH,
+                "**" + PITCH + "**",
+                "09:15 The talks began.\n\n10:40 The talks paused.\n\n11:05 The talks ended.\n\n" + PITCH
+            })
+    void aPitchGoesAlthoughItFitsItsArticle(String passage) {
+        assertThat(reasons(cleaner(MODEL), article(passage))).containsExactly(PITCH_REASON);
+        assertThat(reasons(cleaner(MODEL).keepUnrelated(), article(passage))).isEmpty();
+        assertThat(reasons(HandSetPass.CLEANER, article(passage))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"“" + PITCH + "”", "> " + PITCH, "The message read:\n\n" + PITCH})
+    void aQuotedPitchStays(String passage) {
+        assertThat(reasons(cleaner(MODEL), article(passage))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Talks resume on Friday. Please send money.",
+                "Please send money. Talks resume on Friday.",
+                "Traders in both towns have demanded compensation Please send money or a cookie",
+                "Please send money or a cookie Traders in both towns have demanded compensation."
+            })
+    void aSentenceWithAnAttachedPromptStays(String line) {
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20));
+        assertThat(reasons(cleaner(MODEL), article(line))).containsExactly(PITCH_REASON);
+        assertThat(reasons(cleaner(guarded), article(line))).isEmpty();
+        assertThat(reasons(cleaner(guarded), article(PITCH))).containsExactly(PITCH_REASON);
+    }
+
+    @Test
+    void aWrappedLineInCapitalsStays() {
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20));
+        String text = article(
+                "THE MINISTER TOLD REPORTERS IN CAIRO THAT THE GOVERNMENT WOULD NEVER",
+                "SEND MONEY TO THE REBELS IN THE NORTH.");
+        assertThat(reasons(cleaner(MODEL), text)).containsExactly(PITCH_REASON);
+        assertThat(reasons(cleaner(guarded), text)).isEmpty();
+    }
+
+    @Test
+    void aTextOfOnlyPitchesIsNotEmptied() {
+        String text = PITCH + "\n" + PITCH.replace("Egypt", "Jordan");
+        assertThat(cleaner(MODEL).clean(text).text()).isNotBlank();
+    }
+
+    @Test
+    void anArticleOnAnotherTopicIsProtected() {
+        Model model = MODEL.withPassSettings(
+                PassSettings.DEFAULT.with(PassSetting.SOFT_NEWS_TOPIC, 0.9).with(PassSetting.PITCH_OTHER_TOPIC, 20));
+        String pitch = "The library needs a new roof this winter, so send money to our wallet.";
+        String local = String.join("\n", "Road works begin in the town centre", TRAFFIC, pitch, SPORT);
+
+        assertThat(reasons(cleaner(model), local)).isEmpty();
+        assertThat(reasons(cleaner(model), article(pitch))).containsExactly(PITCH_REASON);
+    }
+
+    @Test
+    void theExplanationNamesThePairAndSumsToTheScore() {
+        ParagraphClassifier classifier = ParagraphClassifier.of(MODEL);
+        for (Explanation why : List.of(
+                classifier.explain(ParagraphSplitter.split("", article(PITCH)), 2),
+                classifier.explain(ParagraphSplitter.split("", PITCH), 0))) {
+            assertThat(why.strongest(1).get(0).feature()).isEqualTo("word:send money");
+            assertSumsToScore(why);
+        }
+    }
+
+    @Test
+    void theOddsOfASingleParagraphAreThoseOfAllKindsOfSpam() {
+        double probability =
+                ParagraphClassifier.of(MODEL.anySubject()).classifyText(STORY).probability("spam");
+        assertThat(probability / (1 - probability)).isCloseTo(2 * Math.exp(-4), within(1e-5));
+    }
+
+    @Test
+    void aDoubtfulTopicChangesTheDecisionButNotTheProbability() {
+        Verdict verdict = ParagraphClassifier.of(MODEL).classifyText("The shop on the corner opens at nine.");
+        assertThat(verdict.decision()).isEqualTo(Decision.REVIEW);
+        assertThat(verdict.basis()).isEqualTo(Basis.SUBJECT);
+        assertThat(verdict.probability("spam")).isLessThan(0.1);
+    }
+
+    @Test
+    void theWordingOfASingleParagraphOverrulesTheNetwork() {
+        Model suspicious = withWording(HandSetPass.model(5));
+        assertThat(alone(suspicious, HEADLINE)).isEqualTo(Decision.KEEP);
+        assertThat(alone(MODEL, "Read more: " + HEADLINE)).isEqualTo(Decision.DROP);
+    }
+
+    @Test
+    void withoutTheTopicFilterASinglePitchGoesAndSoftNewsStays() {
+        assertThat(alone(MODEL, SPORT)).isEqualTo(Decision.DROP);
+        assertThat(List.of(MODEL.anySubject(), MODEL.withSubjectThreshold(0)))
+                .allSatisfy(model -> assertThat(alone(model, SPORT)).isNotEqualTo(Decision.DROP))
+                .allSatisfy(model -> assertThat(alone(model, PITCH)).isEqualTo(Decision.DROP));
+    }
+
+    @Test
+    void fineTuningCanKeepAPitch() {
+        assertThat(reasons(cleaner(tuned(MODEL, "wallet", -100)), article(PITCH)))
+                .isEmpty();
+    }
+
+    @Test
+    void aTaughtRowAndItsCloseVariantsGo() {
+        Model model = taught(MODEL, List.of(CLICKBAIT), List.of(STORY));
+        String variant = CLICKBAIT.replace("Cairo", "Beirut");
+        String story = "Nobody is talking about the weapon that the army bought from Cairo last year.";
+
+        assertThat(reasons(cleaner(MODEL), article(CLICKBAIT))).isEmpty();
+        assertThat(reasons(cleaner(model), article(CLICKBAIT))).containsExactly(TAUGHT_REASON);
+        assertThat(reasons(cleaner(model), article(variant))).containsExactly(TAUGHT_REASON);
+        assertThat(reasons(cleaner(model), article(story))).isEmpty();
+        assertSumsToScore(ParagraphClassifier.of(model).explain(ParagraphSplitter.split("", article(variant)), 2));
+    }
+
+    @Test
+    void aTaughtTeaserDoesNotRemoveTheHeadlineThatItNames() {
+        Model model = taught(MODEL, List.of("Related: " + HEADLINE), List.of());
+        assertThat(reasons(cleaner(model), article(TRAFFIC))).isEmpty();
+    }
+
+    @Test
+    void aLaterStoryRowReversesATaughtOne() {
+        Model model = taught(taught(MODEL, List.of(CLICKBAIT), List.of()), List.of(), List.of(CLICKBAIT));
+        assertThat(reasons(cleaner(model), article(CLICKBAIT))).isEmpty();
+    }
+
+    @Test
+    void aRowIsFoundAmongManyWithTheSameWords() {
+        List<String> rows = new ArrayList<>(Collections.nCopies(100, "The weapon that nobody has is secret"));
+        rows.add(CLICKBAIT);
+        assertThat(reasons(cleaner(taught(MODEL, rows, List.of())), article(CLICKBAIT)))
+                .containsExactly(TAUGHT_REASON);
+    }
+
+    @Test
+    void theWordPairsAreStoredInFormatVersion10() {
+        Model model = taught(MODEL, List.of(CLICKBAIT), List.of());
+        String text = String.join("\n", HEADLINE, PITCH, STORY, CLICKBAIT, ENDING);
+
+        assertThat(ModelSections.version(model)).isEqualTo(10);
+        assertThat(cleaner(ModelFile.parse(ModelFile.bytes(model))).clean(text).verdicts())
+                .isEqualTo(cleaner(model).clean(text).verdicts());
+    }
+
+    @Test
+    void weightsOutOfRangeAreRefused() {
+        float[][] weights = new float[Wording.COUNT][WordPairs.ROWS];
+        assertThatThrownBy(() -> WordingWeights.of(new float[] {Float.NaN, 0}, weights))
+                .hasMessageContaining("weight NaN");
+    }
+}
