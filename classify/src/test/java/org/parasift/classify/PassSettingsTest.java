@@ -67,8 +67,7 @@ class PassSettingsTest {
 
     @Test
     void aFirstSentenceMayReturnAsAKeyPoint() {
-        String sentence = STORY.replace("Monday", "Monday morning, for the third time,");
-        String text = String.join("\n", sentence, TRAFFIC, "• " + sentence);
+        String text = String.join("\n", STORY, TRAFFIC, "• " + STORY);
 
         assertThat(reasons(cleaner(with(PassSetting.BULLETED_HEADLINE, 20)), text))
                 .isEmpty();

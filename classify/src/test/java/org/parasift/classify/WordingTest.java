@@ -144,6 +144,22 @@ class WordingTest {
     }
 
     @Test
+    void aQuestionOnTheNewsDoesNotProtectAPitch() {
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20));
+        assertThat(reasons(cleaner(guarded), article("Will the talks resume? Please send money.")))
+                .containsExactly(PITCH_REASON);
+    }
+
+    @Test
+    void everyParagraphOfAnIntroducedMessageStays() {
+        String second = PITCH.replace("Egypt", "Jordan");
+        assertThat(reasons(cleaner(MODEL), article("The message read:", PITCH, second)))
+                .isEmpty();
+        assertThat(reasons(cleaner(MODEL), article("The message read:", PITCH, TRAFFIC, second)))
+                .hasSize(1);
+    }
+
+    @Test
     void aWrappedLineInCapitalsStays() {
         Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_MIXED, 20));
         String text = article(
@@ -234,6 +250,19 @@ class WordingTest {
     void aTaughtTeaserDoesNotRemoveTheHeadlineThatItNames() {
         Model model = taught(MODEL, List.of("Related: " + HEADLINE), List.of());
         assertThat(reasons(cleaner(model), article(TRAFFIC))).isEmpty();
+        assertThat(reasons(cleaner(model), "World\n" + article(HEADLINE + "."))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Talks failed. " + CLICKBAIT,
+                CLICKBAIT + ". Its inventor was arrested.",
+                "The secret weapon that has Cairo terrified"
+            })
+    void aLineWithASentenceMoreOrLessThanATaughtRowStays(String line) {
+        Model model = taught(MODEL, List.of(CLICKBAIT), List.of());
+        assertThat(reasons(cleaner(model), article(line))).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.settings.PassSetting;
 import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.text.Copies;
+import org.parasift.classify.internal.text.LineEnds;
 import org.parasift.classify.internal.text.PlaceColumns;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.classify.internal.unit.Unit;
@@ -31,9 +32,8 @@ public final class RepeatPass implements Pass {
     /** The same for a copy of the first line, which is usually the headline. */
     private static final int MIN_HEADLINE_LENGTH = 20;
 
-    // The longest headline that is found after a bullet, and the same if it ends with a full stop.
+    /** The longest headline that is found after a bullet. */
     private static final int MAX_HEADLINE_LENGTH = 250;
-    private static final int MAX_HEADLINE_SENTENCE_LENGTH = 100;
 
     private static final int LONGEST_BULLET = 9;
     private static final Pattern BULLET = Pattern.compile("[•·▪●◦‣■►*+–—-]\\h{0," + (LONGEST_BULLET - 1) + "}");
@@ -114,11 +114,12 @@ public final class RepeatPass implements Pass {
     }
 
     private boolean isHeadline(Unit unit) {
-        char[] chars = text.page().chars();
-        int length = Letters.weightedLength(chars, unit.start, unit.end);
-        return length >= minBulletedLength
-                && length <= MAX_HEADLINE_LENGTH
-                && (length <= MAX_HEADLINE_SENTENCE_LENGTH || chars[unit.end - 1] != '.');
+        int length = Letters.weightedLength(text.page().chars(), unit.start, unit.end);
+        if (length < minBulletedLength || length > MAX_HEADLINE_LENGTH) {
+            return false;
+        }
+        String line = chars(unit).toString();
+        return !line.endsWith(".") || LineEnds.endsWithAbbreviation(line);
     }
 
     private CharBuffer withoutBullet(Unit unit) {

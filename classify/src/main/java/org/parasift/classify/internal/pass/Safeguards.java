@@ -43,8 +43,11 @@ record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart
             return protection(Protection.Kind.NO_EVIDENCE, Double.POSITIVE_INFINITY);
         }
         boolean hasStory = isMixed || form.continuesSentence(suspect.position());
-        double penalty = Math.max(forPlace(suspect.position()), penalty(PassSetting.PITCH_MIXED, hasStory))
-                + penalty(PassSetting.PITCH_OTHER_TOPIC, !isGeopolitics);
+        double forForm = greatest(
+                forPlace(suspect.position()),
+                penalty(PassSetting.INTRODUCED, form.isIntroduced(suspect.firstOfRun())),
+                penalty(PassSetting.PITCH_MIXED, hasStory));
+        double penalty = forForm + penalty(PassSetting.PITCH_OTHER_TOPIC, !isGeopolitics);
         return penalty > 0 ? protection(Protection.Kind.STORY_FORM, penalty) : Protection.NONE;
     }
 

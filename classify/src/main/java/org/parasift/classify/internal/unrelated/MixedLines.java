@@ -55,12 +55,17 @@ final class MixedLines {
                 Part start = read(before);
                 Part end = read(text.substring(cut));
                 boolean isSentence = SentenceBoundaries.endsSentence(text, cut - 1);
-                if (isStory(start, end, isSentence) || isStory(end, start, isSentence)) {
+                // Advertisements often open with a question on the news.
+                if ((isStory(start, end, isSentence) && !isQuestion(before)) || isStory(end, start, isSentence)) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private static boolean isQuestion(String text) {
+        return text.endsWith("?") && !text.contains(". ");
     }
 
     /** Only a prompt shows that a line is divided where there is no punctuation. */

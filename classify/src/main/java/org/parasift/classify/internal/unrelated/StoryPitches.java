@@ -27,9 +27,10 @@ public final class StoryPitches {
      * A paragraph that may be a pitch.
      *
      * @param position its index in the story
+     * @param firstOfRun the position of the first of the consecutive suspects that end with it, such as a quoted message
      * @param readsLikePitch if false, it was described on request
      */
-    public record Suspect(int position, Inputs inputs, boolean readsLikePitch) {}
+    public record Suspect(int position, int firstOfRun, Inputs inputs, boolean readsLikePitch) {}
 
     public StoryPitches(ContentWeights content, WordingWeights wording, ParagraphWords words, WordPairs pairs) {
         this.content = content;
@@ -53,13 +54,17 @@ public final class StoryPitches {
         Arrays.sort(sorted);
 
         List<Suspect> suspects = new ArrayList<>();
+        int firstOfRun = 0;
         for (int i = 0; i < story.length; i++) {
             // The lowest paragraph is no suspect, so a story is never emptied.
             boolean readsLikePitch = scores[i] > Math.max(SUSPECT, sorted[0]) && page.length(story[i]) >= MIN_LENGTH;
             if (readsLikePitch || requested.test(i)) {
                 Inputs inputs = describe(page, story[i]);
                 inputs.set(Evidence.STORY_PITCH, Math.max(IMPERSONAL, medianWithout(scores[i], sorted)));
-                suspects.add(new Suspect(i, inputs, readsLikePitch));
+                suspects.add(new Suspect(i, firstOfRun, inputs, readsLikePitch));
+            }
+            if (scores[i] <= SUSPECT) {
+                firstOfRun = i + 1;
             }
         }
         return suspects;

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.format.ModelReader;
@@ -30,19 +32,35 @@ public final class TaughtSpam {
     /** The log-odds that a copy gains, which is enough for a row that reads like story text. */
     private static final double COPY = 18;
 
+    /** Two words. If a paragraph or a row has more features than the other, those may be a sentence of the story. */
+    private static final int MOST_FURTHER_FEATURES = 4;
+
     /** Bounds the time for a paragraph. A feature of more examples says little about which one is closest. */
     private static final int MOST_EXAMPLES = 32;
 
-    /** The features of each example, in ascending order. */
-    private final List<int[]> examples;
+    /** A label such as "Read more:", and the headline behind it. */
+    private static final Pattern LABELLED = Pattern.compile("[^:|]{1,30}[:|] +(.+)");
 
+    private final List<Example> examples;
     private final BitSet features = new BitSet();
     private final Map<Integer, List<Integer>> examplesByFeature = new HashMap<>();
 
-    private TaughtSpam(List<int[]> examples) {
+    /**
+     * A row, or the part of a row that may be story text on its own.
+     *
+     * @param features the rows of its word pairs, in ascending order
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Example(int[] features, boolean isSpam) {
+        double similarity(int common, int[] text) {
+            return (double) common / (features.length + text.length - common);
+        }
+    }
+
+    private TaughtSpam(List<Example> examples) {
         this.examples = examples;
         for (int example = 0; example < examples.size(); example++) {
-            for (int feature : examples.get(example)) {
+            for (int feature : examples.get(example).features) {
                 features.set(feature);
                 List<Integer> own = examplesByFeature.computeIfAbsent(feature, key -> new ArrayList<>());
                 if (own.size() < MOST_EXAMPLES) {
@@ -52,22 +70,28 @@ public final class TaughtSpam {
         }
     }
 
-    /** Returns a copy with further spam rows. It omits every row, new or old, that is close to a story row. */
+    /** Returns a copy with further spam rows. It omits every row, new or old, that is a close variant of a story row. */
     public TaughtSpam plus(List<String> spam, List<String> story) {
-        TaughtSpam kept = new TaughtSpam(features(story));
-        return new TaughtSpam(Stream.concat(examples.stream(), features(spam).stream())
-                .filter(example -> example.length > 0 && kept.similarity(example) <= UNRELATED)
+        TaughtSpam storyRows = new TaughtSpam(examples(story, true)); // as spam, so that they are found
+        List<String> headlines = spam.stream()
+                .map(LABELLED::matcher)
+                .filter(Matcher::matches)
+                .map(row -> row.group(1))
+                .toList();
+        return new TaughtSpam(Stream.of(examples, examples(spam, true), examples(headlines, false))
+                .flatMap(List::stream)
+                .filter(example -> !example.isSpam || storyRows.similarity(example.features) <= UNRELATED)
                 .toList());
     }
 
-    private static List<int[]> features(List<String> texts) {
+    private static List<Example> examples(List<String> texts, boolean isSpam) {
         Page page = new Page();
         WordPairs pairs = new WordPairs();
-        List<int[]> all = new ArrayList<>();
+        List<Example> all = new ArrayList<>();
         for (String text : texts) {
             page.open(text, Tokenizer.standard());
             pairs.read(page, 0, 0);
-            all.add(sorted(pairs));
+            all.add(new Example(sorted(pairs), isSpam));
         }
         return all;
     }
@@ -95,53 +119,63 @@ public final class TaughtSpam {
         return known > UNRELATED * pairs.size();
     }
 
-    /** Returns the similarity of some features to the example that the index shows as the closest. */
+    /** Returns the similarity of some features to the closest example, or 0 unless that is spam of about their length. */
     private double similarity(int[] text) {
+        Example closest = closest(text);
+        if (!closest.isSpam || Math.abs(closest.features.length - text.length) > MOST_FURTHER_FEATURES) {
+            return 0;
+        }
+        int common = 0;
+        for (int feature : closest.features) {
+            common += Arrays.binarySearch(text, feature) >= 0 ? 1 : 0;
+        }
+        return closest.similarity(common, text);
+    }
+
+    private Example closest(int[] text) {
         SortedMap<Integer, Integer> shared = new TreeMap<>();
         for (int feature : text) {
             examplesByFeature.getOrDefault(feature, List.of()).forEach(own -> shared.merge(own, 1, Integer::sum));
         }
-        int[] closest = {};
+        Example closest = new Example(text, false);
         double highest = 0;
         for (Map.Entry<Integer, Integer> candidate : shared.entrySet()) {
-            int[] example = examples.get(candidate.getKey());
-            double similarity = jaccard(candidate.getValue(), text, example);
+            Example example = examples.get(candidate.getKey());
+            double similarity = example.similarity(candidate.getValue(), text);
             if (similarity > highest) {
                 highest = similarity;
                 closest = example;
             }
         }
-        int common = 0;
-        for (int feature : closest) {
-            common += Arrays.binarySearch(text, feature) >= 0 ? 1 : 0;
-        }
-        return common == 0 ? 0 : jaccard(common, text, closest);
-    }
-
-    private static double jaccard(int common, int[] one, int[] other) {
-        return (double) common / (one.length + other.length - common);
+        return closest;
     }
 
     void write(ModelWriter to) throws IOException {
         to.writeAll(examples, example -> {
-            to.writeInt(example.length);
-            to.writeEach(example.length, i -> to.writeInt(example[i]));
+            to.writeInt(example.features.length);
+            to.writeEach(example.features.length, i -> to.writeInt(example.features[i]));
+            to.writeBoolean(example.isSpam);
         });
     }
 
     static TaughtSpam read(ModelReader from) {
-        List<int[]> examples = new ArrayList<>();
-        for (int count = from.readCount(Integer.BYTES, "taught rows"); examples.size() < count; ) {
-            int[] example = new int[from.readCount(Integer.BYTES, "word pairs")];
-            for (int i = 0; i < example.length; i++) {
-                example[i] = from.readInt("word pair");
-                if (example[i] >= WordPairs.ROWS || example[i] <= (i == 0 ? -1 : example[i - 1])) {
-                    throw new IllegalArgumentException(
-                            "word pair " + example[i] + " (expected ascending rows below " + WordPairs.ROWS + ")");
-                }
-            }
-            examples.add(example);
+        List<Example> examples = new ArrayList<>();
+        int count = from.readCount(Integer.BYTES + 1, "taught rows");
+        while (examples.size() < count) {
+            examples.add(new Example(readFeatures(from), from.readChoice(2, "label of a taught row") == 1));
         }
         return new TaughtSpam(examples);
+    }
+
+    private static int[] readFeatures(ModelReader from) {
+        int[] rows = new int[from.readCount(Integer.BYTES, "word pairs")];
+        for (int i = 0; i < rows.length; i++) {
+            rows[i] = from.readInt("word pair");
+            if (rows[i] >= WordPairs.ROWS || rows[i] <= (i == 0 ? -1 : rows[i - 1])) {
+                throw new IllegalArgumentException(
+                        "word pair " + rows[i] + " (expected ascending rows below " + WordPairs.ROWS + ")");
+            }
+        }
+        return rows;
     }
 }
