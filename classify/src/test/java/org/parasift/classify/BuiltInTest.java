@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 
 class BuiltInTest {
-    private static final int MAX_BYTES = 16_000_000;
+    private static final int MAX_BYTES = 16_500_000;
 
     @Test
     void aJarWithoutAModelIsReported() {
@@ -132,6 +132,8 @@ class BuiltInTest {
                 "paragraphs.jsonl.xz",
                 "unrelated-articles.jsonl",
                 "unrelated-paragraphs.jsonl",
+                "pitches.jsonl.xz",
+                "pitches.jsonl",
                 "languages/drawn/more-pool.csv",
                 "languages/drawn/multi-pool.csv",
                 "languages/drawn/text-multi.csv",

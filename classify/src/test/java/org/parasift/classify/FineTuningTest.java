@@ -100,7 +100,7 @@ class FineTuningTest {
     void survivesFilesCopiesAndCompaction() {
         Model tuned = BASE.fineTuned(random(1, 0.8)).withGolden(List.of("Sign up for our newsletter"));
         byte[] bytes = ModelFile.bytes(tuned);
-        assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(9);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(10);
         assertThat(scores(ModelFile.parse(bytes))).isEqualTo(scores(tuned));
         assertThat(scores(tuned.with(tuned.knowledge()).with(DecisionPolicy.STANDARD)))
                 .isEqualTo(scores(tuned));

@@ -134,7 +134,7 @@ class MultilingualTopicTest {
     void theModelFileKeepsNameSubwordsAndLanguages() {
         byte[] bytes = ModelFile.bytes(MODEL);
         Model read = ModelFile.parse(bytes);
-        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(9);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(10);
         assertThat(read.topicModel().orElseThrow().name()).isEqualTo("trade");
         assertThat(read.topicModel().orElseThrow().languages()).containsExactly("en", "ru");
         assertThat(ParagraphClassifier.of(read).withTitle("крикет").topic(article(RUSSIAN)))

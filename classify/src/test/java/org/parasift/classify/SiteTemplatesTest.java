@@ -180,7 +180,7 @@ class SiteTemplatesTest {
         ModelFile.write(model, bytes);
         assertThat(ByteBuffer.wrap(bytes.toByteArray()).getInt(8))
                 .as("format version")
-                .isEqualTo(9);
+                .isEqualTo(10);
         assertThat(ModelFile.read(new ByteArrayInputStream(bytes.toByteArray()))
                         .templates()
                         .list())

@@ -108,7 +108,7 @@ class TopicFilterTest {
     void theModelFileKeepsThresholdAndFilter() {
         byte[] bytes = ModelFile.bytes(MODEL.withSubjectThreshold(0.3).anySubject());
         Model read = ModelFile.parse(bytes);
-        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(9);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(10);
         assertThat(read.judgesSubject()).isFalse();
         assertThat(read.topicModel().orElseThrow().threshold()).isEqualTo(0.3);
         assertThat(ModelFile.bytes(read)).isEqualTo(bytes);

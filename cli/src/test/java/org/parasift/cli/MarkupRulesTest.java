@@ -24,8 +24,8 @@ class MarkupRulesTest {
     private final MarkupModel model = MarkupModel.builtIn();
 
     @Test
-    void theTextModelRemovesAPromptFromBareParagraphs() {
-        String html = STORY + "<p>Sign up for our newsletter to get the latest news in your inbox.</p>"
+    void theTextModelRemovesANoteFromBareParagraphs() {
+        String html = STORY + "<p>This material may not be published, broadcast, rewritten or redistributed.</p>"
                 + "<p>Work on the eastern pier will begin in March and is expected to take two years, according to the"
                 + " port authority.</p>";
         assertThat(classify(html, model).get(1).decision()).isEqualTo(Decision.DROP);

@@ -9,6 +9,10 @@ final class UnrelatedBehaviours {
     private static final Table TABLE = Table.read("unrelated");
     private static final int STORY_LINES = 5;
 
+    private static final List<String> PITCHES = List.of("advert", "comment-spam");
+    private static final List<String> SOFT_NEWS =
+            List.of("celebrity", "entertainment", "gadget", "lifestyle", "recipe", "sport");
+
     private UnrelatedBehaviours() {}
 
     static List<Result> measure(ArticleCleaner cleaner) {
@@ -27,8 +31,9 @@ final class UnrelatedBehaviours {
                 anyTopic.removes("sport goes in any position", 0.52, inserted("sport")),
                 anyTopic.removes("unrelated sentence goes from a text on one line", 0.36, oneLine),
                 anyTopic.removes("unrelated paragraph goes in other languages", 0.28, languages),
-                check.removes("single unrelated paragraph goes", 0.95, alone(Sample.DROP)),
-                anyTopic.keeps("single paragraph stays without the topic filter", 0.98, alone("")),
+                check.removes("single unrelated paragraph goes", 0.95, alone(Sample.DROP, List.of(""))),
+                anyTopic.keeps("single soft news stays without the topic filter", 0.98, alone("", SOFT_NEWS)),
+                anyTopic.removes("single pitch goes without the topic filter", 0.9, alone(Sample.DROP, PITCHES)),
                 anyTopic.keeps("story around an unrelated paragraph stays", 0.99, inserted("")),
                 anyTopic.keeps("story on one line around an unrelated sentence stays", 0.99, oneLine),
                 anyTopic.keeps("story with a digression stays in other languages", 0.97, languages),
@@ -53,8 +58,9 @@ final class UnrelatedBehaviours {
         return samples;
     }
 
-    private static List<Sample> alone(String prefix) {
-        return paragraphs("").stream()
+    private static List<Sample> alone(String prefix, List<String> kinds) {
+        return kinds.stream()
+                .flatMap(kind -> paragraphs(kind).stream())
                 .map(text -> new Sample("alone", List.of(prefix + text)))
                 .toList();
     }
