@@ -60,7 +60,9 @@ class PassSettingsTest {
         String text = article(bullet + HEADLINE);
 
         assertThat(reasons(cleaner, text)).containsExactly("repeats earlier text");
-        assertThat(reasons(cleaner, bullet + article(HEADLINE))).containsExactly("repeats earlier text");
+        assertThat(reasons(cleaner, bullet + article(HEADLINE)))
+                .as("the headline after an item of a menu")
+                .isEmpty();
         assertThat(reasons(cleaner, article(bullet + HEADLINE + " again"))).isEmpty();
         assertThat(reasons(cleaner(MODEL), text)).isEmpty();
     }

@@ -101,10 +101,10 @@ public final class RepeatPass implements Pass {
             return;
         }
         Unit headline = table.get(first);
-        CharBuffer title = withoutBullet(headline);
+        CharBuffer title = chars(headline);
         for (int i = first + 1; i < table.size(); i++) {
             Unit unit = table.get(i);
-            int difference = Math.abs(unit.length() - headline.length());
+            int difference = unit.length() - headline.length();
             if (difference > 0
                     && difference <= LONGEST_BULLET
                     && withoutBullet(unit).equals(title)) {
