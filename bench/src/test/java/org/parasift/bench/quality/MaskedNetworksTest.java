@@ -58,7 +58,7 @@ class MaskedNetworksTest {
     @Test
     void aLineWhoseInputsAreTheMeansKeepsItsScore() {
         assertThat(probabilities(masked.without(all), LINE).get(0))
-                .isCloseTo(probabilities(model, LINE).get(0), within(1e-4));
+                .isCloseTo(probabilities(masked.unmasked(), LINE).get(0), within(1e-4));
     }
 
     @Test

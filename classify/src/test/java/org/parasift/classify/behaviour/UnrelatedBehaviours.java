@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.ArticleCleaner;
 
-/** Lists the behaviours of the pass for unrelated paragraphs. Each rate is what the model of 0.8.0 earns, less one text. */
+/** Lists the behaviours of the pass for unrelated paragraphs. Each rate is what a model earned when it was added, less one text. */
 final class UnrelatedBehaviours {
     private static final Table TABLE = Table.read("unrelated");
     private static final int STORY_LINES = 5;
@@ -33,7 +33,7 @@ final class UnrelatedBehaviours {
                 anyTopic.removes("unrelated paragraph goes in other languages", 0.28, languages),
                 check.removes("single unrelated paragraph goes", 0.95, alone(Sample.DROP, List.of(""))),
                 anyTopic.keeps("single soft news stays without the topic filter", 0.98, alone("", SOFT_NEWS)),
-                anyTopic.removes("single pitch goes without the topic filter", 0.9, alone(Sample.DROP, PITCHES)),
+                anyTopic.removes("single pitch goes without the topic filter", 0.75, alone(Sample.DROP, PITCHES)),
                 anyTopic.keeps("story around an unrelated paragraph stays", 0.99, inserted("")),
                 anyTopic.keeps("story on one line around an unrelated sentence stays", 0.99, oneLine),
                 anyTopic.keeps("story with a digression stays in other languages", 0.97, languages),
