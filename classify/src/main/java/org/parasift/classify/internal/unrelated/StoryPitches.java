@@ -11,7 +11,7 @@ public final class StoryPitches {
     /** A shorter paragraph says too little. */
     private static final int MIN_LENGTH = 30;
 
-    /** A paragraph with a lower score is never a pitch. About 1% of story text has a higher one. */
+    /** A paragraph with a lower score is never a pitch. */
     private static final double SUSPECT = -3;
 
     /** Lower scores of the story count as this one: they all say that it does not address its reader. */

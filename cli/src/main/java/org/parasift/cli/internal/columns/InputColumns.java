@@ -66,7 +66,7 @@ public final class InputColumns implements ColumnSelector {
         return files.options();
     }
 
-    /** Returns whether the user has been told anything about the columns of the files. */
+    /** Returns whether anything has been reported about the columns of the files. */
     public boolean hasNotesOnFiles() {
         return !files.columns().notes().isEmpty();
     }
