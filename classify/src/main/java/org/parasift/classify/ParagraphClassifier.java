@@ -559,7 +559,11 @@ public final class ParagraphClassifier {
                 : table(analyzer, body(article)).ofLine(bodyLine);
         List<String> dropLabels =
                 model.dropLabels().stream().map(model.labelNames()::standard).toList();
-        return RemovalReasons.of(dropped.verdict, unit.prediction, dropLabels);
+        return RemovalReasons.of(
+                dropped.verdict,
+                unit.prediction,
+                dropLabels,
+                () -> analyzer.isAdvertisement(article.text(dropped.verdict.paragraph())));
     }
 
     /** Returns what fine-tuning can change in the pass for unrelated paragraphs. */

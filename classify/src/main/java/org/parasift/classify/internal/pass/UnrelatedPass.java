@@ -261,6 +261,11 @@ public final class UnrelatedPass implements Pass {
                                 || layout.layout().linesIn(unit.index) > 1));
     }
 
+    /** Returns whether the model's word pairs, if it has any, find an advertisement in a text. */
+    public boolean isAdvertisement(String paragraph) {
+        return pitches.isPresent() && pitches.get().isAdvertisement(paragraph);
+    }
+
     /** Returns what fine-tuning can change in the text that was analyzed last. */
     public List<TunableParagraph> tunable(UnitTable table) {
         Article source = table.source();

@@ -203,6 +203,11 @@ public final class Analyzer implements ArticleAnalyzer {
         return unrelated.map(pass -> pass.tunable(table)).orElse(List.of());
     }
 
+    /** Returns whether the words of a text are those of an advertisement. The cached result stays valid. */
+    public boolean isAdvertisement(String text) {
+        return unrelated.isPresent() && unrelated.get().isAdvertisement(text);
+    }
+
     /** Returns the table that every article and single text is analyzed in. */
     public UnitTable textTable() {
         return textTable;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
@@ -22,6 +23,7 @@ public final class RemovalReasons {
     private static final String OFF_TOPIC = "article is off-topic";
     private static final String OUTSIDE = "outside the main text of the page";
     private static final String NOTICE = "navigation, credit or notice";
+    private static final String ADVERTISEMENT = "advertisement";
     private static final String TAUGHT = "resembles text labelled as spam";
     private static final String WORDING = "wording typical of boilerplate";
 
@@ -41,8 +43,13 @@ public final class RemovalReasons {
         };
     }
 
-    /** Returns the reason that the scores of a dropped unit give. */
-    public static String of(Verdict verdict, UnitPrediction prediction, List<String> dropLabels) {
+    /**
+     * Returns the reason that the scores of a dropped unit give.
+     *
+     * @param isAdvertisement tests the unit's words, because the network has no output for advertisements
+     */
+    public static String of(
+            Verdict verdict, UnitPrediction prediction, List<String> dropLabels, BooleanSupplier isAdvertisement) {
         if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
             return scorer.template().reason();
         }
@@ -58,7 +65,7 @@ public final class RemovalReasons {
         Optional<Output> kind =
                 prediction.scores().scorer().kind(prediction.scores().index());
         if (kind.isPresent()) {
-            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofKind(kind.get());
+            return prediction.isDecidedByTopic() ? OFF_TOPIC : ofKind(kind.get(), isAdvertisement);
         }
         if (verdict.basis() == Basis.LANGUAGE_NEUTRAL
                 && !RuleScorer.isEnding(prediction.scores().scorer())) {
@@ -76,12 +83,15 @@ public final class RemovalReasons {
         }
         return switch (scorer.content()) {
             case SOFT_NEWS, INSERTION -> "unrelated to the topic";
-            case ADVERTISEMENT -> "advertisement";
+            case ADVERTISEMENT -> ADVERTISEMENT;
             case NOTICE -> NOTICE;
         };
     }
 
-    private static String ofKind(Output kind) {
+    private static String ofKind(Output kind, BooleanSupplier isAdvertisement) {
+        if ((kind == Output.TEASER || kind == Output.BLURB) && isAdvertisement.getAsBoolean()) {
+            return ADVERTISEMENT;
+        }
         return switch (kind) {
             case TEASER -> "link to other stories";
             case BLURB -> "fits poorly with the rest of the article";
@@ -158,7 +168,7 @@ public final class RemovalReasons {
                     "phrase:social",
                     "phrase:any-subscribe",
                     "phrase:any-social" -> "subscription or sharing prompt";
-            case "class:promo", "phrase:advert", "phrase:any-advert" -> "advertisement";
+            case "class:promo", "phrase:advert", "phrase:any-advert" -> ADVERTISEMENT;
             case "class:dialog", "phrase:legal", "phrase:any-legal" -> "legal or cookie notice";
             case "part:repeat", "copy:distance" -> "repeats earlier text";
             case "link:text" -> reason.value() > 0.5 ? "mostly links" : "";

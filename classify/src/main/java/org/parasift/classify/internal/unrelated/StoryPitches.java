@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.parasift.features.Page;
+import org.parasift.token.Tokenizer;
 
 /** Describes the paragraphs of an English story that may be pitches. Owned by one thread. */
 public final class StoryPitches {
@@ -73,6 +74,15 @@ public final class StoryPitches {
     /** Returns whether the text of a suspect also has a sentence of the story. */
     public boolean isMixed(Suspect suspect, String text) {
         return suspect.readsLikePitch && mixedLines.hasStory(text);
+    }
+
+    /** Returns whether a text on its own reads like an advertisement, rather than like a site's notice or prompt. */
+    public boolean isAdvertisement(String text) {
+        Page page = new Page();
+        page.open(text, Tokenizer.standard());
+        Inputs inputs = describe(page, 0);
+        return inputs.get(Evidence.PITCH) > 0
+                && inputs.get(Evidence.ADVERTISEMENT) > Math.max(0, inputs.get(Evidence.NOTICE));
     }
 
     private Inputs describe(Page page, int paragraph) {
