@@ -40,12 +40,15 @@ final class HandSetPass {
 
     private HandSetPass() {}
 
-    static Model model(float networkScore) {
+    static Model model(float networkScore, Output... kinds) {
         Model builtIn = ParagraphClassifier.builtIn().model();
         Network real = NetworkRows.networkOf(builtIn).orElseThrow();
         SubwordVectors vectors = real.vectors();
         Layers layers = Layers.of(real.layers().input().inputs(), 8, 1);
         layers.output().bias()[Output.SPAM.ordinal()] = networkScore;
+        for (Output kind : kinds) {
+            layers.output().bias()[kind.ordinal()] = 1;
+        }
         Model constant = new NetworkRows(builtIn, vectors)
                 .model(new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE), FeatureRecipe.articles())
                 .with(new DecisionPolicy("spam", 0.2, 0.8))

@@ -3,6 +3,7 @@ package org.parasift.classify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+import static org.parasift.classify.HandSetPass.ADVERT;
 import static org.parasift.classify.HandSetPass.ENDING;
 import static org.parasift.classify.HandSetPass.HEADLINE;
 import static org.parasift.classify.HandSetPass.SPORT;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.settings.PassSetting;
 import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.unrelated.Evidence;
@@ -184,6 +186,39 @@ class WordingTest {
 
         assertThat(reasons(cleaner(model), local)).isEmpty();
         assertThat(reasons(cleaner(model), article(pitch))).containsExactly(PITCH_REASON);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "We have held this city for a year, and we will not leave it. | " + PITCH + " | true",
+                "The embassy in Cairo has updated its advice for travellers. | " + PITCH + " | true",
+                "The embassy in Cairo has updated its advice for travellers. | " + ADVERT + " | true",
+                "The embassy in Cairo has updated its advice for travellers. | " + SPORT + " | false",
+                "We have held this city for a year. | Please send money, and get 20% off our flags. | false",
+                "“We have held this city for a year,” the mayor said. | " + PITCH + " | false",
+                "The US embassy in Cairo has closed for a week. | " + PITCH + " | false"
+            })
+    void aCallToActInASpeechOrInAdviceStays(String before, String call, boolean stays) {
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 20));
+        assertThat(reasons(cleaner(MODEL), article(before, call))).hasSize(1);
+        assertThat(reasons(cleaner(guarded), article(before, call))).hasSize(stays ? 0 : 1);
+        assertThat(reasons(cleaner(guarded), article(before, TRAFFIC, STORY.replace("Monday", "Friday"), call)))
+                .hasSize(1);
+    }
+
+    @Test
+    void anAdvertisementThatTheNetworkTakesForATeaserIsLoggedAsAnAdvertisement() {
+        Model teasers = HandSetPass.model(5, Output.TEASER);
+        String advertisement = "Please send money to our casino";
+        String text = article(advertisement) + ("\n\n" + TRAFFIC).repeat(12);
+
+        assertThat(cleaner(withWording(teasers)).clean(text).removed())
+                .filteredOn(span -> span.reason().equals("advertisement"))
+                .map(span -> span.text().strip())
+                .containsExactly(advertisement);
+        assertThat(reasons(cleaner(teasers), text)).doesNotContain("advertisement");
     }
 
     @Test

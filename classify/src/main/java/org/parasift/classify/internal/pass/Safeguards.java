@@ -47,7 +47,8 @@ record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart
                 forPlace(suspect.position()),
                 penalty(PassSetting.INTRODUCED, form.isIntroduced(suspect.firstOfRun())),
                 penalty(PassSetting.PITCH_MIXED, hasStory));
-        double penalty = forForm + penalty(PassSetting.PITCH_OTHER_TOPIC, !isGeopolitics);
+        boolean mayAddressReader = !isGeopolitics || form.continuesAddress(suspect.position());
+        double penalty = forForm + penalty(PassSetting.PITCH_OTHER_TOPIC, mayAddressReader);
         return penalty > 0 ? protection(Protection.Kind.STORY_FORM, penalty) : Protection.NONE;
     }
 
@@ -67,6 +68,9 @@ record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart
                 penalty(PassSetting.OTHER_TOPIC, !isGeopolitics),
                 penalty(PassSetting.SOFT_STORY, !suspect.standsOut()),
                 penalty(PassSetting.NOTICE, content == Content.NOTICE),
+                penalty(
+                        PassSetting.PITCH_OTHER_TOPIC,
+                        content != Content.SOFT_NEWS && form.continuesAddress(suspect.position())),
                 forPlace(suspect.position()));
     }
 

@@ -58,6 +58,15 @@ final class StoryForm {
             + "|(?:elsewhere|also today|on a lighter note|(?:and |meanwhile,? )?(?:in|turning to) (?:\\w+ news|"
             + SECTIONS + "))(?:[,:]|$)");
 
+    /** The first or second person, or a word with which a report turns to a speech or to advice. */
+    private static final Pattern ADDRESS = Pattern.compile("\\b(?:I|us|(?i:we|our|my|your?|should"
+            + "|speech|address(?:ed)?|appeal(?:ed)?|letter|message|urge[sd]|advi[cs]e[sd]?|advisory|guidance))\\b");
+
+    /** The number of paragraphs after such a word that may continue the speech or the advice. */
+    private static final int ADDRESS_REACH = 2;
+
+    private static final Pattern QUOTED = Pattern.compile("[\"“][^\"”]*+[\"”]?");
+
     private final Page page;
     private final int[] story;
     private final String title;
@@ -161,6 +170,17 @@ final class StoryForm {
     /** Returns whether that paragraph answers a question of an interview or an explainer. A headline is no such question. */
     boolean isAnswer(int position) {
         return position > 1 && followsStory(position) && isQuestion(text(position - 1));
+    }
+
+    /**
+     * Returns whether that paragraph may be a call to act in a speech, a column or advice. A number, such as a price or a
+     * discount, points to an advertisement instead.
+     */
+    boolean continuesAddress(int position) {
+        return text(position).chars().noneMatch(Character::isDigit)
+                && IntStream.range(Math.max(0, position - ADDRESS_REACH), position)
+                        .mapToObj(earlier -> QUOTED.matcher(text(earlier)).replaceAll(" "))
+                        .anyMatch(unquoted -> ADDRESS.matcher(unquoted).find());
     }
 
     private static boolean isQuestion(String text) {

@@ -32,8 +32,10 @@ public enum PassSetting {
     /** The same in a single paragraph that may be on any topic, such as advice or a product review. */
     PITCH_ANY_TOPIC("pitch.any-topic-penalty", 0),
 
-    // The most that is subtracted in an article on another topic, and in a line that also has story text.
+    /** The most that is subtracted where a story may address its reader: on another topic, or in a speech or advice. */
     PITCH_OTHER_TOPIC("pitch.other-topic-penalty", 0),
+
+    /** The same in a line that also has story text. */
     PITCH_MIXED("pitch.mixed-line-penalty", 0),
 
     /** The spam probability from which a unit belongs to a doubtful ending. At 1, none does. */
