@@ -5,9 +5,12 @@ import com.oracle.labs.mlrg.olcut.provenance.Provenance;
 import com.oracle.labs.mlrg.olcut.provenance.primitives.StringProvenance;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.parasift.features.FeatureExtractor;
@@ -65,6 +68,44 @@ public final class CorpusDataSource implements DataSource<Label> {
         this.extractor = NamedFeatures.compile(recipe);
         String files = corpus.hashes().toString().replace('\n', ' ');
         this.provenance = new SimpleDataSourceProvenance(DESCRIPTION + files + "\n" + recipe, FACTORY);
+    }
+
+    /**
+     * Creates a source with one example for each text, in order. Unlike the file readers, it skips no row and merges no labels.
+     *
+     * <pre>{@code
+     * var dataset = new MutableDataset<>(CorpusDataSource.of(texts, labels, FeatureRecipe.texts()));
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if the lists differ in length, a text or label is blank, or the recipe needs IDF weights
+     *     or other learned knowledge
+     * @throws NullPointerException if an element is null; the message has its index
+     */
+    public static CorpusDataSource of(List<String> texts, List<String> labels, FeatureRecipe recipe) {
+        if (texts.size() != labels.size()) {
+            throw new IllegalArgumentException(
+                    texts.size() + " texts and " + labels.size() + " labels (expected lists of the same length)");
+        }
+        List<org.parasift.train.corpus.Example> rows = new ArrayList<>();
+        Iterator<String> nextLabel = labels.iterator();
+        for (String text : texts) {
+            int index = rows.size();
+            rows.add(org.parasift.train.corpus.Example.ofText(
+                    String.valueOf(index),
+                    notBlank(text, "texts", index),
+                    notBlank(nextLabel.next(), "labels", index),
+                    ""));
+        }
+        List<Article> articles = rows.stream().map(row -> row.article()).toList();
+        return new CorpusDataSource(new Corpus("list", "list", true, articles, rows, new TreeMap<>(), 0), recipe);
+    }
+
+    private static String notBlank(String element, String list, int index) {
+        Objects.requireNonNull(element, () -> list + " has null at index " + index);
+        if (element.isBlank()) {
+            throw new IllegalArgumentException(list + " has a blank string at index " + index);
+        }
+        return element;
     }
 
     /**

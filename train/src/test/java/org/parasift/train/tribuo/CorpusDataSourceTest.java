@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,41 @@ class CorpusDataSourceTest {
         assertThat(CorpusDataSource.recipeOf(model)).isEqualTo(FeatureRecipe.texts());
         assertThat(model.predict(CorpusDataSource.examples(Article.of("a", List.of("zzzz")), FeatureRecipe.texts())))
                 .hasSize(1);
+    }
+
+    @Test
+    void stringsBecomeExamplesWithNamedFeatures() {
+        FeatureRecipe recipe = FeatureRecipe.texts();
+        var dataset = new MutableDataset<>(CorpusDataSource.of(
+                List.of("Read\nmore", "Talks", "Talks"), List.of("spam", "Story", "story"), recipe));
+        assertThat(dataset.getData())
+                .extracting(example -> example.getOutput().getLabel())
+                .containsExactly("spam", "Story", "story");
+        assertThat(dataset.getExample(0))
+                .containsExactlyElementsOf(CorpusDataSource.examples(Article.of("a", List.of("Read\nmore")), recipe)
+                        .get(0))
+                .extracting(Feature::getName)
+                .containsExactly("constant", "word:more", "word:read", "word:read more");
+        assertThat(CorpusDataSource.recipeOf(new MultinomialNaiveBayesTrainer().train(dataset)))
+                .isEqualTo(recipe);
+    }
+
+    @Test
+    void invalidListsAreRefused() {
+        FeatureRecipe recipe = FeatureRecipe.texts();
+        List<String> two = List.of("a", "b");
+        assertThatThrownBy(() -> CorpusDataSource.of(two, List.of("a"), recipe))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("2 texts and 1 labels (expected lists of the same length)");
+        assertThatThrownBy(() -> CorpusDataSource.of(List.of("a", " "), two, recipe))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("texts has a blank string at index 1");
+        assertThatThrownBy(() -> CorpusDataSource.of(two, List.of("", "b"), recipe))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("labels has a blank string at index 0");
+        assertThatThrownBy(() -> CorpusDataSource.of(two, Arrays.asList("a", null), recipe))
+                .isInstanceOf(NullPointerException.class)
+                .hasMessage("labels has null at index 1");
     }
 
     @Test
