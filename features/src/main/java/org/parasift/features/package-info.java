@@ -4,12 +4,26 @@
  * {@link org.parasift.features.FeatureExtractor}, which reads an article from a {@link org.parasift.features.Page} and fills a
  * {@link org.parasift.features.FeatureVector} for one paragraph.
  *
+ * <pre>{@code
+ * FeatureExtractor extractor = FeatureRecipe.texts().compile();
+ * Page page = new Page();
+ * page.open("Read more", extractor.tokenizer());
+ *
+ * FeatureVector vector = new FeatureVector();
+ * FeatureNames names = new FeatureNames();
+ * extractor.extract(page, 0, vector);
+ * extractor.extract(page, 0, names);
+ * names.name(vector.key(0));                          // word:read
+ * }</pre>
+ *
  * <p>Sparse features (<em>bags</em>) are word and character n-grams, identified by 64-bit keys. Dense features
  * (<em>columns</em>), such as shape and position, are one named number per paragraph. Tree models read the numbers; linear
  * models read indicators derived from them, such as {@code shape:chars<40}.
  *
  * <p>{@link org.parasift.features.Knowledge} holds the data that families learn in training.
- * {@link org.parasift.features.ArticleWords} extracts one vector for a whole article, for the topic model.
+ * {@link org.parasift.features.ArticleWords} extracts one vector for a whole article, for the topic model. The other
+ * public types, such as {@link org.parasift.features.KeyTable} and {@link org.parasift.features.Subwords}, serve Parasift's own
+ * models, and are not needed to extract features.
  */
 @NullMarked
 package org.parasift.features;
