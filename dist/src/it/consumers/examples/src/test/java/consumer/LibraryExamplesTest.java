@@ -1,29 +1,46 @@
 package consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.io.ArticleIO;
+import org.parasift.token.Tokenizer;
 
-/** Compiles and runs the Java examples in the guides against the installed jars. */
+/** Compiles and runs the Java examples in the README and the guides against the installed jars. */
 class LibraryExamplesTest {
     private static final Path ROOT = Path.of(System.getProperty("parasift.root"));
     private static final String SPAM = "Sign up for our newsletter";
     private static final List<String> STORY = List.of(
             "The foreign ministers of both countries said on Monday that talks about the border would begin next week.",
             "Diplomats expect the talks to last until spring, a spokesman for one of the ministers said.");
+
+    /** A Java block: its imports, then its statements. */
+    private static final String JAVA = "```java\n((?:import [^\n]*\n)*)(.*?)```";
+
+    /** A Java block and the next block, if that is its output. */
+    private static final Pattern WITH_OUTPUT = Pattern.compile("(?s)" + JAVA + "(?:(?>.*?```)text\n(.*?)```)?");
+
+    private static final String TOKENIZING = "docs/guides/tokenizing.md";
 
     @TempDir
     Path folder;
@@ -36,11 +53,30 @@ class LibraryExamplesTest {
         assertTrue(removed.matches("[^:]+: " + SPAM), removed);
     }
 
+    static List<Arguments> printsTheOutputShown() throws Exception {
+        List<Arguments> examples = new ArrayList<>();
+        for (String page : List.of("README.md", TOKENIZING, "docs/guides/features.md")) {
+            List<MatchResult> blocks = examples(page);
+            for (int i = 0; i < blocks.size(); i++) {
+                examples.add(Arguments.of(page, i + 1, blocks.get(i)));
+            }
+        }
+        return examples;
+    }
+
+    @ParameterizedTest(name = "{0}, example {1}")
+    @MethodSource
+    void printsTheOutputShown(String page, int number, MatchResult example) throws Exception {
+        assertNotNull(example.group(3), "no text block with the output after example " + number + " of " + page);
+        copyFolder("docs/examples");
+        assertEquals(nonBlankLines(example.group(3)), execute(example.group(1), example.group(2)));
+    }
+
     @Test
-    void theReadmeSplitsAndTokenizes() throws Exception {
-        assertEquals(
-                List.of("[talks, resume]", "[iraq, won't, allow, it]"),
-                run("../../README.md", "Use the Java libraries"));
+    void tokenizingNeedsOnlyCore() throws Exception {
+        for (MatchResult example : examples(TOKENIZING)) {
+            assertEquals(jar(Tokenizer.class).toString(), classPath(example.group(1)));
+        }
     }
 
     @Test
@@ -80,8 +116,14 @@ class LibraryExamplesTest {
 
     @Test
     void ioHasAStableModuleName() throws Exception {
-        Path jar = Path.of(ArticleIO.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        assertTrue(ModuleFinder.of(jar).find("org.parasift.io").isPresent());
+        assertTrue(ModuleFinder.of(jar(ArticleIO.class)).find("org.parasift.io").isPresent());
+    }
+
+    private static List<MatchResult> examples(String page) throws Exception {
+        List<MatchResult> examples =
+                WITH_OUTPUT.matcher(Files.readString(ROOT.resolve(page))).results().toList();
+        assertFalse(examples.isEmpty(), "no example in " + page);
+        return examples;
     }
 
     private void copyFolder(String name) throws Exception {
@@ -99,23 +141,30 @@ class LibraryExamplesTest {
 
     /** Runs the first Java block under a heading of a guide and returns the non-blank lines it prints. */
     private List<String> run(String guide, String heading) throws Exception {
-        Matcher example = Pattern.compile("(?s)## " + heading + "\n.*?```java\n((?:import [^\n]*\n)*)(.*?)```")
+        Matcher example = Pattern.compile("(?s)## " + heading + "\n.*?" + JAVA)
                 .matcher(Files.readString(ROOT.resolve("docs/guides").resolve(guide)));
         assertTrue(example.find(), "no example under the heading " + heading);
+        return execute(example.group(1), """
+                String text = String.join("\\n\\n", args);
+                String html = "<html><body><p>" + String.join("</p><p>", args) + "</p></body></html>";
+                """ + example.group(2));
+    }
+
+    /** Compiles and runs statements, and returns the non-blank lines they print. */
+    private List<String> execute(String imports, String statements) throws Exception {
         Path source = Files.writeString(folder.resolve("Example.java"), """
                 %s
                 public class Example {
                     public static void main(String[] args) throws Exception {
-                        String text = String.join("\\n\\n", args);
-                        String html = "<html><body><p>" + String.join("</p><p>", args) + "</p></body></html>";
                         %s
                     }
                 }
-                """.formatted(example.group(1), example.group(2)));
-        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()));
+                """.formatted(imports, statements));
+        String classPath = folder + File.pathSeparator + classPath(imports);
+        String[] options = {"-proc:none", "-encoding", "UTF-8", "-cp", classPath, source.toString()};
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, options));
 
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classPath = "." + System.getProperty("path.separator") + System.getProperty("java.class.path");
         Path output = folder.resolve("output"); // the time limit cannot interrupt a read from a pipe
         Path errors = folder.resolve("errors");
         Process process = new ProcessBuilder(java, "-cp", classPath, "Example", STORY.get(0), STORY.get(1), SPAM)
@@ -128,6 +177,29 @@ class LibraryExamplesTest {
         } finally {
             process.destroyForcibly();
         }
-        return Files.readString(output).lines().filter(line -> !line.isBlank()).toList();
+        return nonBlankLines(Files.readString(output));
+    }
+
+    /** An example that imports only from core, or only from core and features, gets no other library. */
+    private static String classPath(String imports) throws Exception {
+        if (importsOnly(imports, "text|token")) {
+            return jar(Tokenizer.class).toString();
+        }
+        if (importsOnly(imports, "text|token|features")) {
+            return jar(Tokenizer.class) + File.pathSeparator + jar(FeatureRecipe.class);
+        }
+        return System.getProperty("java.class.path");
+    }
+
+    private static boolean importsOnly(String imports, String packages) {
+        return imports.lines().allMatch(line -> line.matches("import (java|org\\.parasift\\.(" + packages + "))\\..*"));
+    }
+
+    private static Path jar(Class<?> type) throws Exception {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    private static List<String> nonBlankLines(String text) {
+        return text.lines().filter(line -> !line.isBlank()).toList();
     }
 }

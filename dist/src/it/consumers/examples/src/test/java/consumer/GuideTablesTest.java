@@ -1,0 +1,77 @@
+package consumer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.parasift.features.FeatureFamily;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.token.Tailoring;
+import org.parasift.token.Token;
+import org.parasift.token.Tokenizer;
+
+/** The guides list every tailoring and feature family, in a form that the library accepts. */
+class GuideTablesTest {
+    private static final Path GUIDES = Path.of(System.getProperty("parasift.root"), "docs", "guides");
+
+    @Test
+    void eachTailoringKeepsItsExampleWhole() throws IOException {
+        Set<Tailoring> listed = EnumSet.noneOf(Tailoring.class);
+        for (MatchResult row : find("tokenizing.md", "(?m)^\\| `(\\w+)` \\|.*\\| `(.+)` \\|$")) {
+            Tailoring tailoring = Tailoring.valueOf(row.group(1));
+            List<String> whole = List.of(Tokenizer.fold(row.group(2)));
+            assertEquals(whole, words(Tokenizer.with(Set.of(tailoring)), row.group(2)));
+            assertNotEquals(whole, words(Tokenizer.standard(), row.group(2)));
+            listed.add(tailoring);
+        }
+        assertEquals(EnumSet.allOf(Tailoring.class), listed);
+    }
+
+    @Test
+    void theExampleRecipeParses() throws IOException {
+        String recipe = find("features.md", "(?s)```text\n(recipe .*?)```").get(0).group(1);
+        assertTrue(FeatureRecipe.parse(recipe).tailorings().contains(Tailoring.HYPHEN));
+    }
+
+    @Test
+    void eachFamilyParsesWithAndWithoutItsOptionalParameters() throws IOException {
+        Set<Class<?>> listed = new HashSet<>();
+        for (MatchResult row : find("features.md", "(?m)^\\| `([^`]+)` \\|")) {
+            listed.add(family(row.group(1).replaceAll("[\\[\\]]", "")).getClass());
+            listed.add(family(row.group(1).replaceAll(" \\[.*]", "")).getClass());
+        }
+        assertEquals(implementations(FeatureFamily.class).collect(Collectors.toSet()), listed);
+    }
+
+    private static List<MatchResult> find(String guide, String regex) throws IOException {
+        return Pattern.compile(regex).matcher(Files.readString(GUIDES.resolve(guide))).results().toList();
+    }
+
+    private static List<String> words(Tokenizer tokenizer, String text) {
+        return tokenizer.tokenize(text).stream().map(Token::text).toList();
+    }
+
+    private static FeatureFamily family(String line) {
+        return FeatureRecipe.parse("recipe 1\ntokens\n" + line + "\nweighting tf=binary idf=no norm=none")
+                .families()
+                .get(0);
+    }
+
+    private static Stream<Class<?>> implementations(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(GuideTablesTest::implementations)
+                : Stream.of(type);
+    }
+}
