@@ -860,6 +860,24 @@
               <doclint>none</doclint>
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>
+              <!-- The "Use" pages would list hidden types. -->
+              <use>false</use>
+              <doctitle>${project.artifactId} ${project.version}</doctitle>
+              <windowtitle>${project.artifactId} ${project.version}</windowtitle>
+              <!-- The subpackages of features are internal, but keep the names that they were released with. -->
+              <excludePackageNames>*.internal,*.internal.*,org.parasift.features.*</excludePackageNames>
+              <!-- Uses the class path. As a module, a jar would list the internal packages that it exports to the other jars,
+                   and Java cannot derive a module name for the XGBoost jar. -->
+              <legacyMode>true</legacyMode>
+              <disableSourcepathUsage>true</disableSourcepathUsage>
+              <!-- Without a source path, the module's own jar supplies the excluded classes. -->
+              <additionalDependencies>
+                <additionalDependency>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </additionalDependency>
+              </additionalDependencies>
             </configuration>
             <executions>
               <execution>

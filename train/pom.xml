@@ -12,8 +12,6 @@
   <description>Model training, evaluation and reports.</description>
   <properties>
     <forkCount>2</forkCount>
-    <!-- Javadoc must use the class path, because Java cannot derive a module name for the XGBoost jar. -->
-    <legacyMode>true</legacyMode>
   </properties>
   <dependencies>
     <dependency>

@@ -84,7 +84,7 @@ public final class ArticleCleaner {
 
     /**
      * Cleans plain text or Markdown in which each non-blank line is a paragraph. The built-in model also handles missing and
-     * misplaced line breaks. For HTML, use {@link #clean(WebPage)}.
+     * misplaced line breaks. HTML tags are kept; for a page, pass {@code ArticleIO.fromHtml(html)} to {@link #clean(WebPage)}.
      *
      * @param text the whole article; blank text is returned unchanged
      * @return the cleaned text, the removed spans and the outcome

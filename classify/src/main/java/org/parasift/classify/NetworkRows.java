@@ -29,7 +29,10 @@ import org.parasift.text.Article;
 /**
  * Extracts the training rows of a network, and puts the result into a model. Only training and the benchmarks need it;
  * its rows and networks are internal, and may change in any release. Not thread-safe.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on types
 public final class NetworkRows {
     private final Model parts;
     private final EnglishCheck english;

@@ -30,7 +30,9 @@ public final class SegmentRows {
      *
      * @param article the article
      * @return a row for each segment of a divided paragraph; the rows are internal, and may change in any release
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public List<PieceRow> extract(Article article) {
         return PiecePass.rows(analyzer.analyze(article, ArticleSettings.DEFAULT.withAnyTopic(true)));
     }

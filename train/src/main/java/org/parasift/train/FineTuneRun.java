@@ -116,7 +116,12 @@ public final class FineTuneRun {
         return run(corpus, settings, base, LabelOptions.DEFAULT, progress);
     }
 
-    /** Does the same, with options for the labels of single texts. Internal to Parasift. */
+    /**
+     * Does the same, with options for the labels of single texts. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static Result run(
             Corpus corpus, TrainRun.Settings settings, Base base, LabelOptions options, TrainRun.Progress progress)
             throws IOException {

@@ -185,7 +185,12 @@ public final class TrainRun {
         return run(data, settings, choice, LabelOptions.MOST_PROBABLE, progress);
     }
 
-    /** Does the same with label thresholds or other labels to drop. Internal to Parasift. */
+    /**
+     * Does the same with label thresholds or other labels to drop. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static Result run(
             Corpus data, Settings settings, Optional<Choice> choice, LabelOptions options, Progress progress)
             throws IOException {
@@ -236,7 +241,12 @@ public final class TrainRun {
         return onUnseenSites(corpus, settings, LabelOptions.MOST_PROBABLE);
     }
 
-    /** Does the same with label thresholds. Internal to Parasift. */
+    /**
+     * Does the same with label thresholds. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static Optional<Scores> onUnseenSites(Corpus corpus, Settings settings, LabelOptions options) {
         return siteSplit(corpus, settings)
                 .map(split -> Scores.of(

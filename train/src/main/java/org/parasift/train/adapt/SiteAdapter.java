@@ -111,7 +111,12 @@ public final class SiteAdapter {
         return effect(labelled, seed).map(effect -> new HeldOut(effect.after(), effect.comparison()));
     }
 
-    /** Does what {@link #heldOut} does, and also counts the story text that is lost. Internal to Parasift. */
+    /**
+     * Does what {@link #heldOut} does, and also counts the story text that is lost. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public Optional<AdaptationEffect> effect(Corpus labelled, long seed) {
         Set<String> known = Set.copyOf(Evaluation.leaked(before, labelled));
         Split split = Split.withinSite(labelled.without(known), seed);

@@ -24,8 +24,11 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 /**
  * Trains one binary classifier per label, each against all other texts (one-vs-rest), through Tribuo's {@code
  * Trainer.train}. The features are extracted once and shared by all labels and folds. Internal: may change in any
- * release; use {@code MultiLabelRun}.
+ * release; use {@code Training.ofMultiLabel}.
+ *
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on types
 public final class BinaryRelevance {
     private static final List<String> NO_YES = List.of("no", "yes");
 
@@ -58,6 +61,7 @@ public final class BinaryRelevance {
      *
      * @param keys the key of each feature that {@code perLabel} refers to
      * @param provenance manifest entries that describe the Tribuo trainer
+     * @hidden
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Fit(

@@ -69,7 +69,10 @@ public final class TextScoreFitter {
     /**
      * Creates a fitter for features that no recipe describes. Each occurrence of a key counts 1 / sqrt(number of keys in
      * its row), and only the {@code maxFeatures} most frequent keys are used. Internal to Parasift.
+     *
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static TextScoreFitter ofKeys(
             String name,
             List<String> labels,
@@ -89,14 +92,22 @@ public final class TextScoreFitter {
     /**
      * Creates a fitter as {@link #ofKeys} does, for rows that are given as their keys. The arrays are sorted in place. Call
      * {@link #labelled} before fitting. Internal to Parasift.
+     *
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static TextScoreFitter ofKeyRows(List<long[]> keys, float[] weight, int maxFeatures, TrainerSpec trainer) {
         FeatureMatrix rows =
                 MatrixExtractor.ofKeys(BINARY, new int[keys.size()], keys::get).mostFrequentColumns(maxFeatures);
         return new TextScoreFitter("", rows.weighing(weight.clone()), trainer, false);
     }
 
-    /** Returns a fitter for the same rows, whose score favours those with the selected indexes. Internal to Parasift. */
+    /**
+     * Returns a fitter for the same rows, whose score favours those with the selected indexes. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public TextScoreFitter labelled(String otherName, IntPredicate isPositive) {
         int[] label = IntStream.range(0, size())
                 .map(row -> isPositive.test(row) ? 1 : 0)
@@ -155,7 +166,12 @@ public final class TextScoreFitter {
         return combine(scores, (bias, keys, weights) -> TextScores.of(names, bias, keys, weights));
     }
 
-    /** Returns the table inside the result of {@link #together}. Internal to Parasift. */
+    /**
+     * Returns the table inside the result of {@link #together}. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static LinearWeights weights(List<Score> scores) {
         return combine(scores, LinearWeights::sorted);
     }

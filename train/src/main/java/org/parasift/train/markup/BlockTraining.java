@@ -41,7 +41,12 @@ public final class BlockTraining<T> {
         this(first, second, Settings.defaults().with("seed", seed), "markup");
     }
 
-    /** Creates a trainer from a section of a settings file. Internal to Parasift. */
+    /**
+     * Creates a trainer from a section of a settings file. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public BlockTraining(Settings settings, String section) {
         this(settings.trees(section + ".first"), settings.trees(section + ".second"), settings, section);
     }

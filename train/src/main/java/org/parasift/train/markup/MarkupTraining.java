@@ -30,7 +30,12 @@ public final class MarkupTraining {
         this(pages, Settings.defaults().with("seed", seed));
     }
 
-    /** Prepares the pages with the values of a settings file. Internal to Parasift. */
+    /**
+     * Prepares the pages with the values of a settings file. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public MarkupTraining(List<LabelledPage> pages, Settings settings) {
         this.settings = settings;
         blocks = new BlockTraining<>(settings, "markup");

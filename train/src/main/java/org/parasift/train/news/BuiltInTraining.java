@@ -68,7 +68,12 @@ public final class BuiltInTraining {
                 .run();
     }
 
-    /** Trains the built-in model with the values of a settings file and all label files in a folder. Internal to Parasift. */
+    /**
+     * Trains the built-in model with the values of a settings file and all label files in a folder. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static Model run(
             Path folder, Path labelFolder, Settings settings, Optional<Path> cacheFolder, Consumer<String> progress)
             throws IOException {
@@ -79,7 +84,10 @@ public final class BuiltInTraining {
     /**
      * Trains as {@link #run(Path, Path, Settings, Optional, Consumer) run} does, and returns a function from a site to a
      * model that has not seen it. Only the topic model, the language identifier and the segmenter have. Internal to Parasift.
+     *
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static Function<String, Model> heldOutModels(
             Path folder, Path labelFolder, Settings settings, Optional<Path> cacheFolder, Consumer<String> progress)
             throws IOException {
@@ -165,7 +173,9 @@ public final class BuiltInTraining {
      * Returns a trainer of tree models on fixed folds. It ignores {@code reference}. Internal to Parasift.
      *
      * @deprecated Use {@link #run(Path, LabelFiles, long, Consumer)} for the built-in model, or {@link NewsPreset} for trees.
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     @Deprecated(since = "0.6.0")
     public static VariantTrainer variants(NewsFolds folds, Settings reference, StageCache cache) {
         Map<String, String> dataKey = DataKey.of(folds.data());

@@ -20,6 +20,8 @@ import org.parasift.train.news.internal.examples.Prose;
  * Trains a news model on a user's data with the recipe of the built-in model. Unlabelled articles supply word statistics,
  * headlines and synthetic examples. The model is cross-validated by article and, with enough sites, by site; near-duplicates,
  * including unlabelled ones, are held out together.
+ *
+ * <p>Prefer {@link org.parasift.train.Training}, which fine-tunes the built-in model.
  */
 public final class NewsPreset {
     private static final int FOLDS = 5;

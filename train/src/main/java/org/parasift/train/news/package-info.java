@@ -1,5 +1,6 @@
 /**
- * Trains models of news articles from {@link org.parasift.train.news.NewsData}.
+ * Trains models of news articles from {@link org.parasift.train.news.NewsData}. This package is mostly for maintainers of
+ * the built-in model. To train your own, use {@link org.parasift.train.Training}.
  *
  * <p>{@link org.parasift.train.news.BuiltInTraining} trains the built-in model. {@code BuiltInStages} runs its cached
  * steps, the last of which is {@code NetworkStage}. Its hyperparameters are in the settings file of {@code

@@ -79,7 +79,12 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         return training(data, labels, Settings.defaults());
     }
 
-    /** Reads the training articles with the weights of a settings file. Internal to Parasift. */
+    /**
+     * Reads the training articles with the weights of a settings file. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static TopicData training(Path data, Path labels, Settings settings) throws IOException {
         double sectionWeight = settings.number("topic.section-label-weight");
         double allSidesWeight = settings.number("topic.allsides-weight");

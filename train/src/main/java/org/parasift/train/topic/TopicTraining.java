@@ -34,7 +34,12 @@ public final class TopicTraining {
         return fit(articles, Settings.defaults().with("seed", seed));
     }
 
-    /** Trains the model for geopolitics with the values of a settings file. Internal to Parasift. */
+    /**
+     * Trains the model for geopolitics with the values of a settings file. Internal to Parasift.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static TopicModel fit(List<TopicArticle> articles, Settings settings) {
         requireBothClasses(articles);
         List<TopicArticle> english = weighted(inLanguage(articles, ""), settings.number("topic.geopolitics-weight"));
