@@ -113,7 +113,12 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
         return Optional.empty();
     }
 
-    /** {@return the sentence encoder that computes the vectors, if there is one; internal to Parasift} */
+    /**
+     * {@return the sentence encoder that computes the vectors, if there is one; internal to Parasift}
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public Optional<SentenceEncoder> encoder() {
         return vectorTable().flatMap(VectorTable::encoder);
     }

@@ -180,8 +180,12 @@ public final class Page {
         return text.chars();
     }
 
-    /** {@return the tokens with what is known about their words; internal to Parasift, and may change in any release} */
-    @SuppressWarnings("exports") // only for Parasift's other jars
+    /**
+     * {@return the tokens with what is known about their words; internal to Parasift, and may change in any release}
+     *
+     * @hidden
+     */
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for Parasift's other jars; Javadoc supports the tag
     public ArticleEntries entries() {
         require(Analysis.ENTRIES);
         return entries;

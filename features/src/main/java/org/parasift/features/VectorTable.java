@@ -160,7 +160,9 @@ public final class VectorTable {
      *
      * @param encoder the encoder
      * @return a table without rows
+     * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static VectorTable ofEncoder(SentenceEncoder encoder) {
         return new VectorTable(encoder);
     }
@@ -192,7 +194,12 @@ public final class VectorTable {
         return BUILT_IN_NAMES.contains(name);
     }
 
-    /** {@return the sentence encoder that this table stands for, if any; internal to Parasift} */
+    /**
+     * {@return the sentence encoder that this table stands for, if any; internal to Parasift}
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public Optional<SentenceEncoder> encoder() {
         return Optional.ofNullable(encoder);
     }

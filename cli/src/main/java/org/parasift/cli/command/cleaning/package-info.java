@@ -4,11 +4,11 @@
  * {@code RecordCleaner}, {@code StreamSink} and {@code FolderSink}. The commands build on these packages:
  *
  * <ul>
- *   <li>{@link org.parasift.cli.internal.run}: reading the input and distributing it to threads
- *   <li>{@link org.parasift.cli.internal.folder}: output folders and cleaning in place
- *   <li>{@link org.parasift.cli.internal.recovery}: the log and the rejects
- *   <li>{@link org.parasift.cli.internal.client}: the Python client's protocol
- *   <li>{@link org.parasift.cli.internal.explain}: the text that {@code explain} prints
+ *   <li>{@code org.parasift.cli.internal.run}: reading the input and distributing it to threads
+ *   <li>{@code org.parasift.cli.internal.folder}: output folders and cleaning in place
+ *   <li>{@code org.parasift.cli.internal.recovery}: the log and the rejects
+ *   <li>{@code org.parasift.cli.internal.client}: the Python client's protocol
+ *   <li>{@code org.parasift.cli.internal.explain}: the text that {@code explain} prints
  * </ul>
  *
  * <p>Internal: not part of the API.
