@@ -1,6 +1,7 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.cli.output.ShellWords;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
@@ -91,13 +93,26 @@ public final class PredictCommand extends BaseCommand {
     @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
     private boolean resume;
 
+    /** A text with more characters is probably an article, even without line breaks. */
+    private static final int LONGEST_PARAGRAPH = 1000;
+
     private final Notices notices = new Notices();
 
-    /** The number of texts that were classified without an article around them. */
+    /** The number of rows that were classified without an article around them. Plain text has no columns to name one. */
     private long separateTexts;
+
+    /** Whether a text that was classified as one paragraph looks like an article. */
+    private boolean hasArticles;
 
     /** Whether the reader has already warned that they came from a pipe. */
     private boolean pipedRows;
+
+    /** Returns a shell command that labels a sample sentence with a model. It needs no input file. */
+    public static String example(Path model) {
+        return "echo 'Sign up for our newsletter' | "
+                + ShellWords.line(Launcher.current().words()) + " "
+                + ShellWords.line(List.of("predict", "-", "-m", model.toString()));
+    }
 
     @Override
     protected void run() throws IOException {
@@ -186,13 +201,14 @@ public final class PredictCommand extends BaseCommand {
         String trainingRows = predictor.manifest().get("data.rows");
         boolean trainedOnTexts =
                 trainingRows != null && trainingRows.equals(predictor.manifest().get("data.articles"));
-        if (separateTexts == 0 || pipedRows || trainedOnTexts || !predictor.usesContext()) {
+        if (pipedRows || trainedOnTexts || !predictor.usesContext()) {
             return;
         }
-        console.complain("the model uses the context of a paragraph, but the input lacks usable article and paragraph"
-                + " columns for " + Figures.count(separateTexts, "text") + ", so the labels may differ from those that"
-                + " evaluate scores with them (see --article-column and --paragraph-column)");
-        if (predictor.findsBoilerplate()) {
+        if (separateTexts > 0) {
+            console.complain("the input lacks usable article and paragraph columns for "
+                    + Figures.count(separateTexts, "text") + ", so the model had no context (see --article-column)");
+        }
+        if (hasArticles && predictor.findsBoilerplate()) {
             console.complain("predict scores each text as one paragraph; to find the boilerplate in articles, use clean"
                     + " or classify" + (model.isBuiltIn() ? ", and to use your own model, add -m" : ""));
         }
@@ -205,7 +221,13 @@ public final class PredictCommand extends BaseCommand {
             String result = allProbabilities ? "the prediction has no evidence" : "the label is empty";
             notices.add("a blank text, so " + result, file + " (id " + text.id() + ")");
         } else if (text.origin().paragraphs().isEmpty()) {
-            separateTexts++;
+            Format format = text.origin().format();
+            if (format != Format.TEXT && format != Format.LINES) {
+                separateTexts++;
+            }
+            String content = text.article().text();
+            hasArticles |=
+                    content.length() > LONGEST_PARAGRAPH || content.strip().contains("\n");
         }
         boolean guessedText = input.from().isEmpty() && text.origin().format() == Format.TEXT;
         if (guessedText && text.article().text().contains("\n")) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.cleaning.PredictCommand;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.ReportOption;
@@ -58,17 +59,12 @@ import picocli.CommandLine.Parameters;
 
                 Examples:
                   parasift train
-                  parasift train articles.csv -o articles.psm --report articles.html
+                  parasift train paragraphs.csv -o paragraphs.psm
                   parasift train topics.csv --label-column topic -o topics.psm
+                  parasift train articles.csv -o articles.psm --report articles.html
                   parasift train paragraphs.csv --drop-label junk -o cleaner.psm
-                  parasift train tags.csv --multi-label -o tags.psm
-                  parasift train articles.csv --from-scratch --held-out site -o small.psm
-                  parasift train topics.csv --label-column topic --trainer 'liblinear(cost=0.5)' -o topics.psm
-                  parasift train articles.csv --trainer 'liblinear(loss=logistic|svm,cost=0.3|1|3)' --trainer logistic
-                  parasift train topics.csv --label-column topic --compact -o small.psm
-                  parasift train --preset news articles.csv --unlabelled crawl/ -o mine.psm
-                  parasift train --shipped DIR -o news.psm
-                  parasift train --shipped DIR --settings experiment.properties --cache cache/ -o experiment.psm""")
+                  parasift train corrections.csv -m articles.psm -o corrected.psm
+                  parasift train tags.csv --multi-label -o tags.psm""")
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
     private static final List<String> SCRATCH_OPTIONS = List.of(
@@ -150,7 +146,9 @@ public final class TrainCommand extends BaseCommand {
     @Option(
             names = "--preset",
             paramLabel = "news",
-            description = "Train boosted trees on your own articles. Requires --unlabelled and takes several minutes.")
+            description =
+                    "Deprecated: omit it to fine-tune the built-in model, or use adapt. Trains boosted trees on your"
+                            + " own articles, requires --unlabelled, and takes several minutes.")
     private @Nullable Preset preset;
 
     @Option(
@@ -267,6 +265,8 @@ public final class TrainCommand extends BaseCommand {
             training.shipped(shipped, settings, Optional.ofNullable(cache));
         } else {
             XGBoostLibrary.require();
+            console.complain("--preset news is deprecated; train DATA fine-tunes the built-in model, and adapt also"
+                    + " learns from unlabelled articles");
             Corpus corpus = columns.read(console, data);
             List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled, columns);
             training.preset(corpus, raw, seed, columns.forFilesLike(Objects.requireNonNull(data), true));
@@ -354,6 +354,9 @@ public final class TrainCommand extends BaseCommand {
                     console, result.reason(), corpus, from, method().trainers.get(0), run.outcome(), files);
         } else {
             finish(FinishedRun.of(result, files, from, toFile), reading, findings);
+            if (data == null && toFile) {
+                console.describe("try it    " + PredictCommand.example(TrainingText.near(to)) + "\n", report.instead());
+            }
         }
     }
 

@@ -102,6 +102,7 @@ class NewsTrainingTest {
         Run raw = Run.in(root, "", "train", "--preset", "news", articles(12, "spam"), "--unlabelled", few);
         assertThat(raw.code()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(raw.err()).contains("1 articles (expected 200 or more; 'adapt' needs fewer)");
+        assertThat(raw.err()).contains("--preset news is deprecated");
         Run labelled = Run.in(root, "", "train", "--preset", "news", articles(6, "spam"), "--unlabelled", few);
         assertThat(labelled.err()).contains("6 articles with 18 spam paragraphs (expected 10 articles");
         Run labels = Run.in(root, "", "train", "--preset", "news", articles(12, "sport"), "--unlabelled", few);
