@@ -1,8 +1,10 @@
 package org.parasift.cli.output;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Decision;
 import org.parasift.train.eval.Decisions;
@@ -11,11 +13,33 @@ import org.parasift.train.eval.Scores;
 
 /** Formats an evaluation as text tables. */
 public final class ScoreTable {
+    /** The number of labels that a brief table lists. */
+    private static final int BRIEF_LABELS = 8;
+
+    private static final String HEADING = "How well each label is predicted";
+
     private ScoreTable() {}
 
     /** Formats the metrics, confusion matrix, recall by kind, decisions and baselines. */
     public static String of(Evaluation evaluation) {
-        return of(evaluation, "How well each label is predicted", "label F1");
+        return of(evaluation, HEADING, "label F1");
+    }
+
+    /** Formats only the main metrics. Of many labels, it lists those with the lowest F1. */
+    public static String brief(Evaluation evaluation) {
+        Scores scores = evaluation.scores();
+        List<String> listed = scores.perLabel().entrySet().stream()
+                .sorted(Comparator.comparingDouble(label -> label.getValue().f1()))
+                .limit(BRIEF_LABELS)
+                .map(Map.Entry::getKey)
+                .toList();
+        StringBuilder text = new StringBuilder(HEADING + " (1 is perfect)\n");
+        labels(text, scores, listed::contains, "label F1");
+        int omitted = scores.perLabel().size() - listed.size();
+        text.append(omitted > 0 ? "and " + Figures.count(omitted, "label") + " with at least this F1\n" : "");
+        text.append(averages(scores) + "\n");
+        evaluation.decided().ifPresent(decided -> text.append(removals(decided)));
+        return text.toString();
     }
 
     /** Formats the same for predictions whose labels say what cleaning removes. */
@@ -27,29 +51,17 @@ public final class ScoreTable {
     private static String of(Evaluation evaluation, String heading, String f1) {
         StringBuilder text = new StringBuilder(heading + " (1 is perfect)\n");
         Scores scores = evaluation.scores();
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("label", "precision", "recall", f1, "rows"));
-        scores.perLabel()
-                .forEach((label, of) -> rows.add(List.of(
-                        label,
-                        Figures.score(of.precision()),
-                        Figures.score(of.recall()),
-                        Figures.score(of.f1()),
-                        Long.toString(of.support()))));
-        table(text, rows);
+        labels(text, scores, label -> true, f1);
         boolean ofSpam = scores.labels().size() == 2 && scores.labels().contains("spam");
-        text.append(
-                "accuracy " + withInterval(scores.accuracy(), scores.intervals().get("accuracy"))
-                        + ", macro F1 "
-                        + withInterval(scores.macroF1(), scores.intervals().get("macroF1"))
-                        + (ofSpam ? "\naverage precision " : "\nmacro average precision ")
-                        + Figures.score(scores.averagePrecision())
-                        + ", Brier score " + Figures.score(scores.brier())
-                        + ", calibration error " + Figures.score(scores.ece()) + "\n\n");
+        text.append(averages(scores)
+                + (ofSpam ? "\naverage precision " : "\nmacro average precision ")
+                + Figures.score(scores.averagePrecision())
+                + ", Brier score " + Figures.score(scores.brier())
+                + ", calibration error " + Figures.score(scores.ece()) + "\n\n");
         confusion(text, scores);
         if (!scores.perKind().isEmpty()) {
             text.append("How often each kind of row gets the right label\n");
-            rows.clear();
+            List<List<String>> rows = new ArrayList<>();
             rows.add(List.of("kind", "recall", "rows"));
             scores.perKind()
                     .forEach((kind, of) ->
@@ -60,6 +72,27 @@ public final class ScoreTable {
         evaluation.decided().ifPresent(decided -> decisions(text, decided));
         baselines(text, evaluation, f1);
         return text.toString();
+    }
+
+    private static void labels(StringBuilder text, Scores scores, Predicate<String> isListed, String f1) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("label", "precision", "recall", f1, "rows"));
+        scores.perLabel().forEach((label, of) -> {
+            if (isListed.test(label)) {
+                rows.add(List.of(
+                        label,
+                        Figures.score(of.precision()),
+                        Figures.score(of.recall()),
+                        Figures.score(of.f1()),
+                        Long.toString(of.support())));
+            }
+        });
+        table(text, rows);
+    }
+
+    private static String averages(Scores scores) {
+        return "accuracy " + withInterval(scores.accuracy(), scores.intervals().get("accuracy")) + ", macro F1 "
+                + withInterval(scores.macroF1(), scores.intervals().get("macroF1"));
     }
 
     /** Formats a score with its 95% confidence interval, if known. */
@@ -90,11 +123,6 @@ public final class ScoreTable {
         Decisions counts = decided.counts();
         List<List<String>> rows = new ArrayList<>();
         String dropped = decided.policy().dropLabel();
-        List<String> labels = decided.scores().labels();
-        String story = labels.stream()
-                .filter(label -> !label.equals(dropped))
-                .findFirst()
-                .orElseThrow();
         rows.add(List.of("decision", "rows", dropped, "other"));
         for (Decision decision : Decision.values()) {
             long all = counts.rows(decision);
@@ -102,13 +130,22 @@ public final class ScoreTable {
             rows.add(List.of(decision.toString(), Long.toString(all), Long.toString(spam), Long.toString(all - spam)));
         }
         table(text, rows);
+        text.append("thresholds: " + Figures.thresholds(decided.policy()) + "\n" + removals(decided) + "\n");
+    }
+
+    private static String removals(Evaluation.Decided decided) {
+        Decisions counts = decided.counts();
+        String dropped = decided.policy().dropLabel();
+        String story = decided.scores().labels().stream()
+                .filter(label -> !label.equals(dropped))
+                .findFirst()
+                .orElseThrow();
         Map<String, Scores.Interval> intervals = decided.scores().intervals();
         Scores.Interval f1 = intervals.get("f1 " + dropped);
-        text.append("thresholds: " + Figures.thresholds(decided.policy())
-                + "\ndropped spam: precision " + Figures.score(counts.precision())
+        return "dropped spam: precision " + Figures.score(counts.precision())
                 + ", recall " + Figures.score(counts.recall()) + ", spam F1 " + withInterval(counts.f1(), f1)
                 + "\n" + story + " recall " + withInterval(counts.kept(), intervals.get("kept"))
-                + ", fraction to review " + Figures.score(counts.reviewedShare()) + "\n\n");
+                + ", fraction to review " + Figures.score(counts.reviewedShare()) + "\n";
     }
 
     private static void baselines(StringBuilder text, Evaluation evaluation, String f1) {

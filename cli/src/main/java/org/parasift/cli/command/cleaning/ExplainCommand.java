@@ -22,6 +22,7 @@ import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
+import org.parasift.cli.internal.explain.ArticleSummary;
 import org.parasift.cli.internal.explain.ContributionList;
 import org.parasift.cli.internal.explain.LabelExplanations;
 import org.parasift.cli.internal.explain.ParagraphExplanations;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
 /** Explains predictions by their strongest feature contributions. */
 @Command(name = "explain", header = "Shows why an article or paragraph gets its prediction.", footer = """
 
-                Each article starts with its topic and the words behind it. For each paragraph, the output has its text, probability, thresholds and decision, then the feature contributions, strongest first. They add up to the score on the last line; positive ones support the label named there. Feature names are in brackets. A line that is divided into segments is followed by the explanation of each.
+                A terminal shows a summary of the first articles; -p N, --reasons N or redirected output give the details. Each article starts with its topic and the words behind it. For each paragraph, the output has its text, probability, thresholds and decision, then the feature contributions, strongest first. They add up to the score on the last line; positive ones support the label named there. Except on a terminal, feature names follow in brackets. A line that is divided into segments is followed by the explanation of each.
 
                 Examples:
                   parasift explain article.txt --paragraph 3
@@ -76,7 +77,7 @@ public final class ExplainCommand extends BaseCommand {
             names = "--reasons",
             converter = OptionValues.Count.class,
             paramLabel = "N",
-            description = "Number of contributions to list (default: 12).")
+            description = "Number of contributions to list, also on a terminal (default: 12).")
     private int reasons = 12;
 
     @Option(
@@ -90,11 +91,29 @@ public final class ExplainCommand extends BaseCommand {
 
     private static final int MANY_RECORDS = 10;
 
+    /** The number of lines that records may fill in a summary. The first record is shown in any case. */
+    private static final int SCREEN = 20;
+
+    /** The number of contributions in a summary's lists for the topic, and for the labels of a multi-label model. */
+    private static final int FEW_REASONS = 3;
+
+    /** The number of contributions in the summary of one paragraph. */
+    private static final int BRIEF_REASONS = 7;
+
     private final SplitRows splitRows = new SplitRows();
     private List<String> modelLabels = List.of();
+    private boolean isOnTerminal;
+    private boolean isBrief;
+    private long lines;
+    private long shown;
+
+    /** Whether a record did not fit in the summary. Worker threads read it. */
+    private volatile boolean isScreenFull;
 
     @Override
     protected void run() throws IOException {
+        isOnTerminal = console.isOutputOnTerminal() && !output.toFile();
+        isBrief = isOnTerminal && !spec.commandLine().getParseResult().hasMatchedOption("--reasons");
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         multiLabel.ifPresent(classifier -> EncoderMessages.stateLimit(console, classifier.recipe()));
         Function<Document.Text, String> ofText =
@@ -107,6 +126,12 @@ public final class ExplainCommand extends BaseCommand {
                 explainAll(explainer, coverage, out);
             } else {
                 explainSelected(explainer, coverage, out);
+            }
+            if (isBrief && lines > 0) {
+                boolean hasParagraphs = multiLabel.isEmpty() && paragraph == null;
+                out.write("more      add " + (hasParagraphs ? "-p N for one paragraph" : "--reasons N")
+                        + ", or redirect the output for everything\n");
+                out.flush();
             }
         });
         coverage.warn(console);
@@ -121,7 +146,15 @@ public final class ExplainCommand extends BaseCommand {
         input.readFor(read);
         modelLabels = read.labels();
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
-        return new ParagraphExplanations(classifier, wholeLines, paragraph, new ContributionList(reasons))::of;
+        if (isBrief && paragraph == null) {
+            return new ArticleSummary(classifier, wholeLines, console.helpWidth())::of;
+        }
+        ContributionList contributions = new ContributionList(isBrief ? BRIEF_REASONS : reasons, !isOnTerminal);
+        return new ParagraphExplanations(classifier, wholeLines, paragraph, contributions, shortList())::of;
+    }
+
+    private ContributionList shortList() {
+        return new ContributionList(isBrief ? FEW_REASONS : reasons, !isOnTerminal);
     }
 
     private Function<Document.Text, String> labelExplainer(MultiLabelClassifier classifier) {
@@ -133,21 +166,41 @@ public final class ExplainCommand extends BaseCommand {
                             + " ('parasift inspect' lists them)");
         }
         input.readWholeRecords();
-        return new LabelExplanations(classifier, labels, new ContributionList(reasons))::of;
+        return new LabelExplanations(classifier, labels, shortList())::of;
     }
 
     private void explainAll(Function<Document.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
             throws IOException {
-        Function<Document, String> explain = document ->
-                document instanceof Document.Text text ? explainer.apply(text) : document.id() + ": not explained\n\n";
+        Function<Document, String> explain = document -> document instanceof Document.Text text && !canSkip()
+                ? explainer.apply(text)
+                : document.id() + ": not explained\n\n";
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile()).checking(coverage);
         exitCode = run.run(explain, (document, text) -> {
             splitRows.add(document);
-            out.write(text);
+            long length = text.lines().count();
+            if (isScreenFull || (isBrief && lines > 0 && lines + length > SCREEN)) {
+                isScreenFull = true;
+            } else {
+                write(text, out);
+            }
         });
-        if (run.records() > MANY_RECORDS) {
+        if (isScreenFull) {
+            out.write("shown     " + shown + " of " + Figures.grouped(run.records())
+                    + " records; use --id to select another\n");
+        } else if (run.records() > MANY_RECORDS) {
             console.complain("the input has " + Figures.grouped(run.records()) + " records; use --id to select one");
         }
+    }
+
+    /** With --paragraph, every record is checked for that paragraph, so that the exit code does not depend on timing. */
+    private boolean canSkip() {
+        return isScreenFull && paragraph == null;
+    }
+
+    private void write(String explanation, RecordOutput out) throws IOException {
+        out.write(explanation);
+        lines += explanation.lines().count();
+        shown++;
     }
 
     /** Reads the whole input, because ids may repeat. Errors in other records do not matter. */
@@ -168,7 +221,7 @@ public final class ExplainCommand extends BaseCommand {
                 if (document instanceof Document.Text text) {
                     splitRows.add(text);
                     coverage.add(text.templateSiteSupplier());
-                    out.write(explainer.apply(text));
+                    write(explainer.apply(text), out);
                 } else if (document instanceof Document.Failed failed) {
                     console.complain(failed.reason());
                     exitCode = ExitCode.BAD_INPUT;

@@ -48,13 +48,18 @@ import picocli.CommandLine.Parameters;
         header = "Scores a model on labelled data.",
         description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines, and the"
                 + " fraction of each label's characters that 'clean' removes, and lists the worst mistakes. Articles that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
-                + " the scores of each label.",
+                + " the scores of each label. A terminal shows a summary; redirect the output for all scores.",
         footer = """
 
                 Examples:
                   parasift evaluate articles.csv --report report.html
                   parasift evaluate articles.csv -m articles.psm --json scores.json""")
 public final class EvaluateCommand extends BaseCommand {
+    private static final String MORE = "\nmore      add --report FILE.html, or redirect the output, for all scores\n";
+
+    /** The number of labels of a multi-label model that fit on a screen. */
+    private static final int BRIEF_LABELS = 4;
+
     @Parameters(paramLabel = "DATA", description = DataOptions.DATA)
     private @Nullable Path data;
 
@@ -101,10 +106,14 @@ public final class EvaluateCommand extends BaseCommand {
         Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
         Evaluation evaluation = result.evaluation();
         Optional<RemovedCharacters> removed = evaluation.decided().map(any -> removedCharacters(classifier, result));
-        String text = text(classifier.model(), corpus, evaluation)
-                + averagePrecisions(labels, result.predictions())
-                + removed.map(counts -> "\n" + counts.text()).orElse("")
-                + WorstMistakes.of(corpus, labels, result.predictions());
+        String mistakes = WorstMistakes.of(corpus, labels, result.predictions(), isBrief());
+        String text = heading(classifier.model(), corpus, evaluation)
+                + (isBrief()
+                        ? ScoreTable.brief(evaluation) + mistakes + MORE
+                        : ScoreTable.of(evaluation)
+                                + averagePrecisions(labels, result.predictions())
+                                + removed.map(counts -> "\n" + counts.text()).orElse("")
+                                + mistakes);
         if (report.instead()) {
             console.say(text.stripTrailing());
         } else {
@@ -117,6 +126,11 @@ public final class EvaluateCommand extends BaseCommand {
         if (report.isWanted()) {
             report.write(console, page(classifier.model(), corpus, result).html());
         }
+    }
+
+    /** On a terminal, the details would scroll the main scores off the screen. */
+    private boolean isBrief() {
+        return report.instead() ? console.isTalkOnTerminal() : console.isOutputOnTerminal();
     }
 
     private RemovedCharacters removedCharacters(ParagraphClassifier classifier, Evaluation.Judged result) {
@@ -153,7 +167,9 @@ public final class EvaluateCommand extends BaseCommand {
                 IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList(),
                 predictions.stream().map(MultiLabelPrediction::labels).toList());
         String text = corpus.texts().name() + ": " + Figures.count(scores.texts(), "text") + " scored\n\n"
-                + MultiLabelText.scores(scores, Integer.MAX_VALUE) + WorstMistakes.of(corpus, predictions);
+                + MultiLabelText.scores(scores, isBrief() ? BRIEF_LABELS : Integer.MAX_VALUE)
+                + WorstMistakes.of(corpus, predictions, isBrief())
+                + (isBrief() ? "\nmore      redirect the output for all labels and more mistakes\n" : "");
         json.write(console, text, scores::toJson);
     }
 
@@ -172,7 +188,7 @@ public final class EvaluateCommand extends BaseCommand {
                 ReportOption.command(spec));
     }
 
-    private static String text(Model model, Corpus corpus, Evaluation evaluation) {
+    private static String heading(Model model, Corpus corpus, Evaluation evaluation) {
         int unsure = corpus.examples().size() - corpus.counted().size();
         return corpus.name() + ": "
                 + (corpus.plain() ? "" : Figures.count(evaluation.articles(), "article") + ", ")
@@ -180,7 +196,7 @@ public final class EvaluateCommand extends BaseCommand {
                 + " scored"
                 + (unsure > 0 ? ", " + unsure + " unsure or unlabelled rows excluded" : "")
                 + leaks(model, corpus, evaluation)
-                + "\n\n" + ScoreTable.of(evaluation);
+                + "\n\n";
     }
 
     /** Lists the values behind a macro average precision, which hides the low one of a rare label. */

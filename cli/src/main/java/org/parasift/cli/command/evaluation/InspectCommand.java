@@ -32,11 +32,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "inspect",
         header = "Describes a model file.",
-        description = "Prints the labels, thresholds, feature recipe, provenance and highest-weighted features.",
+        description =
+                "Prints the labels, thresholds, feature recipe, provenance and highest-weighted features. A terminal"
+                        + " shows a summary; redirect the output for everything.",
         footer = """
 
                 Examples:
-                  parasift inspect
+                  parasift inspect | less
                   parasift inspect articles.psm --features 50
                   cat articles.psm | parasift inspect -""")
 public final class InspectCommand extends BaseCommand {
@@ -50,7 +52,7 @@ public final class InspectCommand extends BaseCommand {
             names = "--features",
             converter = OptionValues.Count.class,
             paramLabel = "N",
-            description = "Number of features to list (default: 10).")
+            description = "Number of features to list, also on a terminal (default: 10).")
     private int features = 10;
 
     @Option(names = "--json", description = "Print the labels, recipe and manifest as JSON.")
@@ -74,9 +76,20 @@ public final class InspectCommand extends BaseCommand {
         }
         console.out()
                 .write("file         " + option.shown() + ", a multi-label model"
-                        + "\nlabels       " + String.join(", ", model.labels())
+                        + "\nlabels       " + labels(model.labels())
                         + "\ndecisions    " + MultiLabelText.rule(model) + "\n"
-                        + provenance(model.recipe(), model.manifest()));
+                        + (isBrief()
+                                ? ModelSummary.training(model.manifest()) + ModelSummary.MORE
+                                : provenance(model.recipe(), model.manifest())));
+    }
+
+    /** On a terminal, the manifest would scroll the description off the screen. */
+    private boolean isBrief() {
+        return console.isOutputOnTerminal();
+    }
+
+    private String labels(List<String> labels) {
+        return isBrief() ? ModelSummary.labels(labels) : String.join(", ", labels);
     }
 
     private void writeJson(List<String> labels, boolean multiLabel, FeatureRecipe recipe, Map<String, String> manifest)
@@ -103,7 +116,7 @@ public final class InspectCommand extends BaseCommand {
         String spam = model.policy().dropLabel();
         StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
                 + ModelOption.bytes(model).length + " bytes"
-                + "\nlabels       " + String.join(", ", model.labels())
+                + "\nlabels       " + labels(model.labels())
                 + "\nfeatures     " + size
                 + "\nlink         " + model.link() + "\n");
         model.fineTuning()
@@ -129,9 +142,13 @@ public final class InspectCommand extends BaseCommand {
                 model.removesUnrelated()
                         ? "unrelated    removes advertisements and paragraphs on another topic\n"
                         : "");
-        text.append(provenance(model.recipe(), model.manifest()));
-        strongest(text, model);
-        console.out().write(text);
+        text.append(isBrief() ? ModelSummary.training(model.manifest()) : provenance(model.recipe(), model.manifest()));
+        if (isBrief() && !spec.commandLine().getParseResult().hasMatchedOption("--features")) {
+            text.append(ModelSummary.strongestWords(model));
+        } else {
+            strongest(text, model);
+        }
+        console.out().write(text.append(isBrief() ? ModelSummary.MORE : ""));
     }
 
     private static String provenance(FeatureRecipe recipe, Map<String, String> manifest) {

@@ -16,25 +16,30 @@ import org.parasift.train.internal.summary.RowPlace;
 /** Lists the rows that a model gets wrong with the most confidence, with their place in the data. */
 final class WorstMistakes {
     private static final int SHOWN = 5;
+    private static final int SHOWN_BRIEFLY = 3;
 
     private record Mistake(Example row, String problem, double confidence) {}
 
     private WorstMistakes() {}
 
     /** Formats the mistakes among predictions, whose probabilities are in the order of the labels. */
-    static String of(Corpus corpus, List<String> labels, List<Prediction> predictions) {
-        return text(corpus, predictions.stream().filter(Prediction::isWrong).map(row -> {
-            double probability = row.probabilities().get(labels.indexOf(row.label()));
-            String problem = "is " + row.example().label() + ", predicted " + row.label();
-            return new Mistake(row.example(), problem + " (" + Figures.score(probability) + ")", probability);
-        }));
+    static String of(Corpus corpus, List<String> labels, List<Prediction> predictions, boolean isBrief) {
+        return text(
+                corpus,
+                isBrief,
+                predictions.stream().filter(Prediction::isWrong).map(row -> {
+                    double probability = row.probabilities().get(labels.indexOf(row.label()));
+                    String problem = "is " + row.example().label() + ", predicted " + row.label();
+                    return new Mistake(row.example(), problem + " (" + Figures.score(probability) + ")", probability);
+                }));
     }
 
     /** Formats the texts with a missing or extra label, given the prediction for each. */
-    static String of(MultiLabelCorpus corpus, List<MultiLabelPrediction> predictions) {
+    static String of(MultiLabelCorpus corpus, List<MultiLabelPrediction> predictions, boolean isBrief) {
         List<Example> rows = corpus.texts().counted();
         return text(
                 corpus.texts(),
+                isBrief,
                 IntStream.range(0, rows.size())
                         .mapToObj(i -> worstLabel(rows.get(i), corpus.labels(i), predictions.get(i)))
                         .flatMap(Optional::stream));
@@ -53,17 +58,18 @@ final class WorstMistakes {
                 .max(Comparator.comparingDouble(Mistake::confidence));
     }
 
-    private static String text(Corpus corpus, Stream<Mistake> mistakes) {
+    private static String text(Corpus corpus, boolean isBrief, Stream<Mistake> mistakes) {
         List<Mistake> all = mistakes.sorted(
                         Comparator.comparingDouble(Mistake::confidence).reversed())
                 .toList();
         if (all.isEmpty()) {
             return "";
         }
-        StringBuilder text = new StringBuilder("\nThe worst mistakes (" + Math.min(SHOWN, all.size()) + " of "
+        int shown = isBrief ? SHOWN_BRIEFLY : SHOWN;
+        StringBuilder text = new StringBuilder("\nThe worst mistakes (" + Math.min(shown, all.size()) + " of "
                 + Figures.grouped(all.size()) + "), with the model's probabilities\n");
         all.stream()
-                .limit(SHOWN)
+                .limit(shown)
                 .forEach(one -> text.append(
                         RowPlace.of(corpus, one.row) + ": " + one.problem + "\n    " + RowPlace.text(one.row) + "\n"));
         return text.toString();

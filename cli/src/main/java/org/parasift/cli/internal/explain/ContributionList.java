@@ -9,14 +9,15 @@ import org.parasift.train.report.Wording;
  * Formats the contributions to a score.
  *
  * @param limit the number of contributions to list one by one
+ * @param hasNames whether the name of each feature follows its description
  */
-public record ContributionList(int limit) {
+public record ContributionList(int limit, boolean hasNames) {
     /** Lists the first of the sorted contributions, the sum of the others, and the score. */
     void append(StringBuilder text, List<Reason> sorted, double score, String label) {
         int shown = Math.min(limit, sorted.size());
         for (Reason reason : sorted.subList(0, shown)) {
             String words = Wording.of(reason);
-            String name = words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
+            String name = !hasNames || words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
             text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
         }
         if (shown < sorted.size()) {
@@ -25,6 +26,20 @@ public record ContributionList(int limit) {
                     Figures.line(Figures.signed(rest), Figures.count(sorted.size() - shown, "weaker contribution")));
         }
         text.append(Figures.line(Figures.signed(score), "score for " + label) + "\n");
+    }
+
+    /** Lists as many of the sorted contributions as fit in a width, after the label that they count for. */
+    static String inLine(List<Reason> sorted, String label, int width) {
+        String line = "";
+        for (Reason reason : sorted) {
+            String longer = (line.isEmpty() ? "for " + label + ": " : line + ", ")
+                    + Figures.signed(reason.contribution()) + " " + Wording.of(reason);
+            if (longer.length() > width) {
+                break;
+            }
+            line = longer;
+        }
+        return line;
     }
 
     static double sum(List<Reason> contributions) {

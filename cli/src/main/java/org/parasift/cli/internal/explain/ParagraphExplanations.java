@@ -43,17 +43,20 @@ public final class ParagraphExplanations {
     private final WholeLinesOption wholeLines;
     private final @Nullable Integer paragraph;
     private final ContributionList contributions;
+    private final ContributionList topicWords;
 
-    /** Selects the paragraph with the given index, or all paragraphs if that is null. */
+    /** Selects the paragraph with the given index, or all paragraphs if that is null. The topic has a list of its own. */
     public ParagraphExplanations(
             ParagraphClassifier classifier,
             WholeLinesOption wholeLines,
             @Nullable Integer paragraph,
-            ContributionList contributions) {
+            ContributionList contributions,
+            ContributionList topicWords) {
         this.classifier = classifier;
         this.wholeLines = wholeLines;
         this.paragraph = paragraph;
         this.contributions = contributions;
+        this.topicWords = topicWords;
     }
 
     /** Returns the explanation of an article. Throws {@link InputException} if it lacks the selected paragraph. */
@@ -201,7 +204,7 @@ public final class ParagraphExplanations {
                         : "; the topic filter is disabled")
                 + "\n");
         List<Reason> words = configured.explainTopic(document.article());
-        contributions.append(text, words, ContributionList.sum(words), filter.name());
+        topicWords.append(text, words, ContributionList.sum(words), filter.name());
     }
 
     private static String describe(Verdict verdict, Model model) {
