@@ -28,6 +28,7 @@ import org.parasift.bench.command.scores.SegmentsCommand;
 import org.parasift.bench.command.scores.TemplatesCommand;
 import org.parasift.bench.command.scores.TopicCommand;
 import org.parasift.bench.command.scores.VectorsCommand;
+import org.parasift.bench.internal.Sizes;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.JmhResults;
 import org.parasift.bench.report.Report;
@@ -169,7 +170,7 @@ final class BenchCommand extends BaseCommand {
         String pages = System.getProperty("bench.pages", "");
         int bytes = Integer.getInteger("bench.bytes", profile.bytes());
         String input = (corpus.isEmpty()
-                        ? String.format(Locale.ROOT, "text generated from the seed articles, %.1f MB", bytes / 1e6)
+                        ? "text generated from the seed articles, " + Sizes.of(bytes)
                         : describe(Path.of(corpus)))
                 + (text == null ? "" : ", and " + describe(text))
                 + ", one paragraph per call; 1 MB is 10^6 bytes of UTF-8"
@@ -199,7 +200,7 @@ final class BenchCommand extends BaseCommand {
     /** Reads the file once before any fork starts, so that a problem with it is reported immediately. */
     private static String describe(Path file) throws IOException {
         List<String> paragraphs = BenchText.read(file);
-        return String.format(Locale.ROOT, "%s, %.1f MB", file.getFileName(), BenchText.utf8Bytes(paragraphs) / 1e6);
+        return file.getFileName() + ", " + Sizes.of(BenchText.utf8Bytes(paragraphs));
     }
 
     /** Names the report, for example {@code tokenizers-scripts-jdk17}. Repeating a run overwrites its report. */

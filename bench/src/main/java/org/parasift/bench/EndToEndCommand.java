@@ -7,6 +7,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.command.BaseCommand;
 import org.parasift.bench.command.Reports;
+import org.parasift.bench.internal.Sizes;
 import org.parasift.bench.process.EndToEnd;
 import org.parasift.bench.report.Report;
 import org.parasift.bench.report.RunInfo;
@@ -127,10 +128,10 @@ final class EndToEndCommand extends BaseCommand {
         List<LabelledText> texts = test == null ? rows : read(test);
         String input = String.format(
                 Locale.ROOT,
-                "trained on %s (%d rows in random order, %.0f MB%s); classified %s, repeated to %d MB",
+                "trained on %s (%d rows in random order, %s%s); classified %s, repeated to %d MB",
                 data == null ? "texts generated from the seed articles" : name(data),
                 train.size(),
-                LabelledText.utf8Bytes(train) / 1e6,
+                Sizes.rounded(LabelledText.utf8Bytes(train)),
                 layout.pieces < Integer.MAX_VALUE ? ", pieces of at most " + layout.pieces + " characters" : "",
                 test == null ? "the same rows" : name(test),
                 workload.megabytes);
