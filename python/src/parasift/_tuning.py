@@ -16,7 +16,7 @@ _COMPRESSION_RATIO = 4
 _BYTES_PER_FILE = 2048  # the cost of opening it
 _OPTIONS_WITHOUT_INPUT = ("-o", "--output", "--out-dir", "-m", "--model", "--removed", "--report")
 
-_CLASSIFYING_COMMANDS = ("classify", "clean", "explain", "predict", "templates")
+_CLASSIFYING_COMMANDS = ("classify", "clean", "explain", "predict", "templates", "tokenize")
 _HELP_COMMANDS = ("help", "man", "completion")
 _OPTIMIZING_OPTIONS = (
     "-XX:FreqInlineSize=60",

@@ -14,7 +14,7 @@ rem The kind of run selects the heap and compiler options; see lib/start.sh.
 set "RUN="
 if "%~1"=="" set "RUN=short"
 for %%C in (help man completion -h --help -V --version) do if "%~1"=="%%C" set "RUN=short"
-for %%C in (classify clean explain predict templates) do if "%~1"=="%%C" set "RUN=long"
+for %%C in (classify clean explain predict templates tokenize) do if "%~1"=="%%C" set "RUN=long"
 if "%RUN%"=="long" set PARASIFT_ARGUMENTS=%*
 if "%RUN%"=="long" call "%HOME%\lib\small-input.cmd"
 if "%RUN%"=="long" if not errorlevel 1 set "RUN=short"

@@ -175,7 +175,7 @@ kind_of_run() {
     run=
     case ${1:-} in
         '' | -* | help | man | completion) run=short ;;
-        classify | clean | explain | predict | templates)
+        classify | clean | explain | predict | templates | tokenize)
             shift
             if has_small_input "$@"; then run=short; else run=long; fi
             ;;

@@ -14,6 +14,7 @@ import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.HelpLayout;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.Verbs;
+import org.parasift.cli.internal.arguments.Hints;
 import org.parasift.cli.internal.columns.AdviceException;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
@@ -22,7 +23,6 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.io.IoMessages;
-import org.parasift.train.io.Suggestion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
@@ -37,7 +37,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Parses the command line, runs a command and converts failures to an {@link ExitCode}. */
 @Command(
         name = "parasift",
-        header = "Removes boilerplate from scraped news.",
+        header = "Classifies text with your own labels, and removes boilerplate from scraped news.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
@@ -48,6 +48,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 or output.
 
                 Examples:
+                  parasift train labelled.csv -o model.psm   train a classifier on your labels
+                  parasift predict texts.csv -m model.psm    label new texts with it
                   parasift clean article.txt --any-topic     clean an article on any topic
                   parasift clean articles.csv -o clean.csv   clean a table, filtering by topic
                   parasift train                             train on the seed articles
@@ -139,15 +141,20 @@ public final class Parasift {
 
     private static int usage(Console console, ParameterException e) {
         CommandSpec verb = e.getCommandLine().getCommandSpec();
-        String typed = e instanceof UnmatchedArgumentException unmatched
-                ? unmatched.getUnmatched().get(0).replaceFirst("=.*", "")
-                : "";
-        boolean isVerb = verb.parent() == null && !typed.startsWith("-");
-        String likely = Suggestion.question(Suggestion.of(
-                typed, isVerb ? verb.subcommands().keySet() : verb.optionsMap().keySet()));
-        console.complain((isVerb && !typed.isEmpty() ? "no command '" + typed + "'" : asDocumented(e)) + " (" + likely
-                + standardInputHint(e) + "try 'parasift" + (verb.parent() == null ? "" : " " + verb.name())
-                + " --help')");
+        List<String> unmatched = e instanceof UnmatchedArgumentException extra ? extra.getUnmatched() : List.of();
+        String typed = unmatched.isEmpty() ? "" : unmatched.get(0).replaceFirst("=.*", "");
+        String problem = asDocumented(e);
+        String likely = "";
+        if (!typed.isEmpty() && !typed.startsWith("-") && verb.parent() == null) {
+            problem = "no command '" + typed + "'";
+            likely = Hints.forCommand(typed, verb.subcommands().keySet());
+        } else if (!typed.isEmpty()) {
+            problem = typed.startsWith("-") && typed.length() > 1
+                    ? problem
+                    : Hints.misplacedModel(verb, unmatched).orElse(problem);
+            likely = Hints.forOption(typed, verb);
+        }
+        console.complain(problem + " (" + likely + standardInputHint(e) + "try '" + verb.qualifiedName() + " --help')");
         return ExitCode.WRONG_USAGE;
     }
 

@@ -16,7 +16,7 @@ final class CommandGroups {
             new Group("Clean articles", List.of("clean", "templates", "classify", "explain", "restore", "spark")),
             new Group(
                     "Train and use your own models",
-                    List.of("train", "predict", "train-topic", "train-markup", "adapt")),
+                    List.of("train", "predict", "tokenize", "train-topic", "train-markup", "adapt")),
             new Group("Label training data", List.of("label", "agree")),
             new Group("Evaluate models", List.of("evaluate", "compare", "tune", "inspect", "bench")),
             new Group("Get help", List.of("help", "completion", "man")));

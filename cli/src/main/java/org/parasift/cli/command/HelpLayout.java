@@ -46,13 +46,17 @@ public final class HelpLayout {
             "By default, articles that are not about geopolitics are emptied. Add --any-topic to keep them and remove"
                     + " only their spam paragraphs.";
 
+    private static final String CLEANING_EMPTIES =
+            "In cleaning, articles that are not about geopolitics are emptied by default. Add --any-topic to keep them"
+                    + " and remove only their spam paragraphs.";
+
     private static final String LABELS_AS_SPAM =
             "The built-in model labels every paragraph as spam in articles that are not about geopolitics. Add"
                     + " --any-topic to turn this topic filter off.";
 
     /** What the topic filter does in each command that applies it. New users do not expect it, so the help starts with it. */
     private static final Map<String, String> TOPIC_NOTICES = Map.of(
-            "parasift", EMPTIES,
+            "parasift", CLEANING_EMPTIES,
             "clean", EMPTIES,
             "spark", EMPTIES,
             "classify", LABELS_AS_SPAM,

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  */
 final class ShortHelp {
     private static final Map<String, Selection> SELECTIONS = Map.ofEntries(
-            select("parasift", 3),
+            select("parasift", 4),
             select(
                     "clean",
                     4,
@@ -57,6 +57,7 @@ final class ShortHelp {
                     "--from-scratch",
                     "--any-topic"),
             select("predict", 2, "--model", "--output", "--to", "--text-column", "--all-probabilities"),
+            select("tokenize", 3, "--output", "--to", "--text-column"),
             select("train-topic", 2, "--output", "--topic", "--label-column", "--recall", "--model"),
             select("train-markup", 1, "--output"),
             select("adapt", 2, "--unlabelled", "--output", "--any-topic", "--model"),

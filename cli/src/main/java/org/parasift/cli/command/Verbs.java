@@ -22,6 +22,7 @@ import org.parasift.cli.command.help.SeparateProgram;
 import org.parasift.cli.command.labelling.AdaptCommand;
 import org.parasift.cli.command.labelling.AgreeCommand;
 import org.parasift.cli.command.labelling.LabelCommand;
+import org.parasift.cli.command.tokenizing.TokenizeCommand;
 import org.parasift.cli.command.training.TrainCommand;
 import org.parasift.cli.command.training.TrainMarkupCommand;
 import org.parasift.cli.command.training.TrainTopicCommand;
@@ -87,6 +88,7 @@ public final class Verbs {
             case "compare" -> new CompareCommand().on(console);
             case "classify" -> new ClassifyCommand().on(console);
             case "predict" -> new PredictCommand().on(console);
+            case "tokenize" -> new TokenizeCommand().on(console);
             case "clean" -> new CleanCommand().on(console);
             case "templates" -> new TemplatesCommand().on(console);
             case "restore" -> new RestoreCommand().on(console);

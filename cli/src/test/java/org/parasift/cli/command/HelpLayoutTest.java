@@ -106,6 +106,12 @@ class HelpLayoutTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"-h", "--help"})
+    void theFirstLinesSayThatTheProgramClassifiesText(String line) {
+        assertThat(firstLines(help(line))).contains("Classifies text");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"classify", "explain", "label", "evaluate", "compare", "tune"})
     void otherCommandsThatApplyTheTopicFilterSaySoFirst(String command) {
         for (String option : List.of(" -h", " --help")) {
@@ -115,7 +121,10 @@ class HelpLayoutTest {
 
     @Test
     void manualPagesMentionTheTopicFilterAfterTheirSummary() {
-        assertThat(help("man")).contains("\nparasift \\- Removes boilerplate from scraped news\n", "geopolitics");
+        assertThat(help("man"))
+                .contains(
+                        "\nparasift \\- Classifies text with your own labels, and removes boilerplate from scraped news\n",
+                        "geopolitics");
         assertThat(help("man clean")).contains("not about geopolitics are emptied");
     }
 

@@ -1,0 +1,86 @@
+package org.parasift.cli.command.tokenizing;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.internal.run.DocumentRun;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.Rescue;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes the tokens of every paragraph. */
+@Command(
+        name = "tokenize",
+        header = "Shows how a text is split into tokens.",
+        description =
+                "Writes one line per paragraph, with its tokens in lower case and separated by spaces. Tokens follow"
+                        + " the word boundaries of Unicode (UAX #29); punctuation is left out.",
+        footer = """
+
+                CSV and TSV output have one row per token: id, paragraph, start, end, kind, token, text. token is \
+                normalized and in lower case, and text is as written. start and end are UTF-16 offsets into the \
+                record's text, with end exclusive. JSONL output has one line per record: the input fields, plus \
+                'parasift' with id, status and tokens. An unreadable record gets an empty line, the kind ERROR or the \
+                status error.
+
+                Examples:
+                  parasift tokenize article.txt
+                  echo "Iraq's PM: 3,000 US-led troops" | parasift tokenize - --to tsv
+                  parasift tokenize articles.csv -o tokens.jsonl
+                  parasift tokenize texts.txt.gz --from lines -o tokens.txt""")
+public final class TokenizeCommand extends BaseCommand {
+    @Mixin
+    private final InputOptions input = new InputOptions();
+
+    @Mixin
+    private final SingleOutputOption output = new SingleOutputOption();
+
+    @Option(
+            names = "--to",
+            paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
+            description = "text, or with offsets and kinds: csv, tsv, jsonl or json (default: from the suffix of -o,"
+                    + " otherwise text).")
+    private OutputFormat to = OutputFormat.TEXT;
+
+    @Option(
+            names = "--csv-safe",
+            description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
+    private boolean csvSafe;
+
+    @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
+    private boolean resume;
+
+    @Override
+    protected void run() throws IOException {
+        check(!resume || output.toFile(), "--resume requires -o FILE");
+        to = output.format(to, List.of(OutputFormat.values()));
+        input.emptyRows = true;
+        input.selectColumns(spec, console);
+        output.write(List.of(), resume, () -> "tokenize " + to + " " + input.text() + " " + csvSafe, this::tokenize);
+    }
+
+    private void tokenize(@Nullable OutputFiles files) throws IOException {
+        if (files != null) {
+            console.writing(files);
+        }
+        RecordOutput out = files == null ? console.out() : files.out(0);
+        TokenRecords records = new TokenRecords(to, csvSafe);
+        JsonArray array = new JsonArray(to == OutputFormat.JSON, files != null && files.isContinued(0));
+        if (files == null || files.records() == 0) {
+            out.write(records.header());
+        }
+        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
+        exitCode = run.run(records::of, (document, record) -> out.write(array.next(record)));
+        out.write(array.end());
+        out.flush();
+        run.sum();
+    }
+}
