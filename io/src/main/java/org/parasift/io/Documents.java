@@ -94,7 +94,7 @@ public final class Documents implements Iterator<Document>, Closeable {
         Notices notices = new Notices();
         for (String name : names) {
             if (!name.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(name))) {
-                sources.addAll(FolderFiles.entries(name, options.format(), notices));
+                sources.addAll(FolderFiles.entries(name, options, notices));
             } else {
                 sources.add(new FolderFiles.Entry(name, ""));
             }

@@ -3,6 +3,7 @@ package org.parasift.io.document;
 import java.io.Serializable;
 import java.nio.charset.Charset;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -50,6 +51,7 @@ public final class ReadOptions implements Serializable {
         private boolean interactive;
         private boolean markdown;
         private long firstLine = 1;
+        private String[] outputs = {};
 
         Values copy() {
             try {
@@ -338,6 +340,29 @@ public final class ReadOptions implements Serializable {
      */
     public ReadOptions withInteractive(boolean interactive) {
         return with(copy -> copy.interactive = interactive);
+    }
+
+    /**
+     * Returns the files and subfolders that the listing of a folder leaves out. Not public API.
+     *
+     * @return their paths, each starting with the folder's name
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    public List<String> outputs() {
+        return List.of(values.outputs);
+    }
+
+    /**
+     * Lets the command line keep a run from reading its own results. Not public API.
+     *
+     * @param outputs the new {@link #outputs()}
+     * @return the new options
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    public ReadOptions withOutputs(List<String> outputs) {
+        return with(copy -> copy.outputs = outputs.toArray(new String[0]));
     }
 
     /** {@return whether HTML keeps its structure, so that its cleaned text is written as Markdown} */

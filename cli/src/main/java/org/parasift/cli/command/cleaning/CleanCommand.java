@@ -221,6 +221,7 @@ public final class CleanCommand extends ArticleCommand {
         checkModel(read);
         page = report.isWanted() ? new CleaningReport(read) : null;
         duplicates = markDuplicates ? new DuplicateMarks() : null;
+        markOutputFolders();
         try (InputReadings readings =
                 learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
             if (folder == null) {

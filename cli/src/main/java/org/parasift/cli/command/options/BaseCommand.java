@@ -1,13 +1,15 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.internal.arguments.Hints;
 import org.parasift.cli.output.Console;
-import org.parasift.train.io.Suggestion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,6 +30,8 @@ public abstract class BaseCommand implements Callable<Integer> {
     /** The {@link ExitCode}, for a command that reports an error without throwing it. */
     protected int exitCode = ExitCode.DONE;
 
+    private final NestedOutputs nestedOutputs = new NestedOutputs();
+
     /** Sets the command's streams. */
     public final BaseCommand on(Console streams) {
         console = streams;
@@ -38,10 +42,23 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException {
+        Optional<String> misplaced = Hints.misplacedModel(spec, List.of());
+        check(misplaced.isEmpty(), misplaced.orElse(""));
+        Optional<InputOptions> input = InputOptions.of(spec);
+        if (input.isPresent()) {
+            nestedOutputs.exclude(spec, input.get());
+        }
         guard = checkFiles();
+        nestedOutputs.tell(console);
         run();
+        nestedOutputs.markFiles();
         console.out().flush();
         return exitCode;
+    }
+
+    /** Marks the output folders that lie inside an input folder, so that later runs do not read them. Call it before filling one. */
+    protected final void markOutputFolders() throws IOException {
+        nestedOutputs.markFolders();
     }
 
     /** Checks that no output replaces an input. Commands with other output options override this. */
@@ -67,7 +84,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         Map<String, CommandLine> verbs = spec.root().subcommands();
         CommandLine named = name == null ? spec.root().commandLine() : verbs.get(name);
         if (named == null) {
-            String likely = Suggestion.question(Suggestion.of(String.valueOf(name), verbs.keySet()));
+            String likely = Hints.forCommand(String.valueOf(name), verbs.keySet());
             String all = String.join(", ", verbs.keySet());
             throw new ParameterException(
                     spec.commandLine(), "no command '" + name + "' (" + likely + "expected one of " + all + ")");

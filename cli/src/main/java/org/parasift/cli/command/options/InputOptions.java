@@ -54,9 +54,25 @@ public final class InputOptions extends ArticleOptions {
     private boolean inContext;
     private boolean interactive;
     private boolean markdown;
+    private transient List<String> outputs = List.of();
 
     /** Null if the columns are selected by name alone. */
     private transient @Nullable InputColumns columns;
+
+    /** Returns the options with which a command reads articles, if it has them. */
+    static Optional<InputOptions> of(CommandSpec command) {
+        for (CommandSpec mixin : command.mixins().values()) {
+            if (mixin.userObject() instanceof InputOptions input) {
+                return Optional.of(input);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Leaves the command's own outputs out of the input folders. */
+    void exclude(List<String> paths) {
+        outputs = List.copyOf(paths);
+    }
 
     /** Sets whether HTML is read with the structure that Markdown output requires. */
     public void readForMarkdown(boolean value) {
@@ -122,7 +138,8 @@ public final class InputOptions extends ArticleOptions {
     private ReadOptions complete(ReadOptions selected) {
         ReadOptions options = selected.withLargestRatio(Math.max(1, largestRatio))
                 .withEmptyRows(emptyRows)
-                .withMarkdown(markdown);
+                .withMarkdown(markdown)
+                .withOutputs(outputs);
         if (!onePerRecord) {
             return options;
         }

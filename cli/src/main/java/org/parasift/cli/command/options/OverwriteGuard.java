@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.Notices;
@@ -145,8 +146,11 @@ public final class OverwriteGuard {
     private List<Path> articleFiles(String folder) throws IOException {
         OptionSpec from = command.findOption("--from");
         Optional<Format> format = Optional.ofNullable(from).map(OptionSpec::getValue);
+        ReadOptions options = InputOptions.of(command)
+                .map(InputOptions::readOptions)
+                .orElse(ReadOptions.DEFAULT.withFormat(format.orElse(null)));
         try {
-            return FolderFiles.in(folder, format, new Notices()).stream()
+            return FolderFiles.entries(folder, options, new Notices()).stream()
                     .map(source -> Path.of(source.name()))
                     .toList();
         } catch (InvalidInputException e) {

@@ -9,16 +9,17 @@ import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.cli.internal.note.FileNote;
 
 /**
  * Tells which files of an output folder were written with the settings of this run, so that {@code --resume} keeps no others.
  *
- * <p>A {@link FolderNote} outlasts the latest run. It has a checksum of the run's settings and the time before its first file,
+ * <p>A {@link FileNote} outlasts the latest run. It has a checksum of the run's settings and the time before its first file,
  * so older files are those of earlier runs. Folders from release 0.5.0 and earlier have no note.
  */
 final class FolderSettings {
     private final Path folder;
-    private final FolderNote note;
+    private final FileNote note;
     private final String checksum;
 
     /** The date of the oldest file that counts as finished; null unless a run with these settings is being resumed. */
@@ -31,7 +32,7 @@ final class FolderSettings {
     /** @param settings describes everything but the input that determines the content of the files */
     FolderSettings(Path folder, String settings) {
         this.folder = folder;
-        this.note = new FolderNote(folder);
+        this.note = FileNote.ofFolder(folder, "parasift.settings");
         this.checksum = StagedFile.checksum(settings.getBytes(UTF_8));
     }
 

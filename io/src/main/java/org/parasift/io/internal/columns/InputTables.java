@@ -57,7 +57,7 @@ public final class InputTables {
                 continue;
             }
             if (Files.isDirectory(Path.of(name))) {
-                FolderFiles.entries(name, options.format(), new Notices()).stream()
+                FolderFiles.entries(name, options, new Notices()).stream()
                         .map(FolderFiles.Entry::name)
                         .filter(file -> mayHaveColumns(options.format().or(() -> Format.of(file))))
                         .limit(PER_FOLDER)

@@ -52,7 +52,7 @@ public final class ExportScan {
             return List.of(new FolderFiles.Entry(name, ""));
         }
         try {
-            return FolderFiles.entries(name, options.format(), new Notices());
+            return FolderFiles.entries(name, options, new Notices());
         } catch (IOException | InvalidInputException e) {
             return List.of();
         }

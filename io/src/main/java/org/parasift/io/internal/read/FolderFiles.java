@@ -23,12 +23,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.UnsupportedFormat;
 
 /**
  * Lists the article files of a folder recursively, sorted by name and following links. Every other file or folder is reported as
- * skipped, except for the files in which a run keeps its own state.
+ * skipped, except for the files in which a run keeps its own state, and for its outputs.
  */
 public final class FolderFiles extends SimpleFileVisitor<Path> {
     static final String BY_NAME = "; pass such files by name to read them";
@@ -54,6 +55,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
 
     private final Path folder;
     private final Optional<Format> asked;
+    private final List<String> outputs;
     private final List<Path> files = new ArrayList<>();
     private final List<Path> others = new ArrayList<>();
     private final List<Path> ignored = new ArrayList<>();
@@ -81,14 +83,20 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         PRESS_EXPORT
     }
 
-    private FolderFiles(Path folder, Optional<Format> asked) {
+    private FolderFiles(Path folder, Optional<Format> asked, List<String> outputs) {
         this.folder = folder;
         this.asked = asked;
+        this.outputs = outputs;
     }
 
     /** Lists a folder's articles, optionally of one format. Throws {@link InvalidInputException} if there are none. */
     public static List<Entry> entries(String name, Optional<Format> asked, Notices notices) throws IOException {
-        FolderFiles found = new FolderFiles(Path.of(name), asked);
+        return entries(name, ReadOptions.DEFAULT.withFormat(asked.orElse(null)), notices);
+    }
+
+    /** Lists a folder's articles in the format of the options, without the outputs that they name. */
+    public static List<Entry> entries(String name, ReadOptions options, Notices notices) throws IOException {
+        FolderFiles found = new FolderFiles(Path.of(name), options.format(), options.outputs());
         Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
         found.skipLeftovers(notices);
         if (found.files.isEmpty()) {
@@ -221,6 +229,9 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
+        if (outputs.contains(path.toString())) {
+            return FileVisitResult.SKIP_SUBTREE;
+        }
         if (path.equals(folder) || !isIgnoredFolder(name(path))) {
             return FileVisitResult.CONTINUE;
         }
@@ -230,6 +241,9 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        if (outputs.contains(file.toString())) {
+            return FileVisitResult.CONTINUE;
+        }
         // A remaining link is broken, which is reported when it is opened.
         boolean readable = attributes.isRegularFile() || attributes.isSymbolicLink();
         if (isIgnored(name(file))

@@ -1,0 +1,83 @@
+package org.parasift.cli.internal.note;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.UserDefinedFileAttributeView;
+import java.util.Optional;
+import org.parasift.train.io.AtomicFile;
+
+/**
+ * Stores a short text with an output file or folder. Programs expect only results there, so the text is an extended
+ * attribute, and a hidden file only if the file system has no such attributes.
+ */
+public final class FileNote {
+    private final Path owner;
+    private final String name;
+    private final Path file;
+
+    private FileNote(Path owner, String name, Path file) {
+        this.owner = owner;
+        this.name = name;
+        this.file = file;
+    }
+
+    /** Returns a folder's note, whose hidden file is in the folder. */
+    public static FileNote ofFolder(Path folder, String name) {
+        return new FileNote(folder, name, folder.resolve("." + name));
+    }
+
+    /** Returns a file's note, whose hidden file is next to it. */
+    public static FileNote ofFile(Path file, String name) {
+        String hash = Integer.toHexString(String.valueOf(file.getFileName()).hashCode());
+        return new FileNote(file, name, file.resolveSibling("." + name + "." + hash));
+    }
+
+    /** Returns the text, or empty if there is none. */
+    public Optional<String> read() throws IOException {
+        if (Files.exists(file)) {
+            return Optional.of(new String(Files.readAllBytes(file), UTF_8));
+        }
+        try {
+            UserDefinedFileAttributeView attributes = attributes();
+            ByteBuffer text = ByteBuffer.allocate(attributes.size(name));
+            attributes.read(name, text);
+            return Optional.of(new String(text.array(), UTF_8));
+        } catch (IOException e) { // the attribute is missing or not supported
+            return Optional.empty();
+        }
+    }
+
+    /** Replaces the text. The file comes first, so that a failure leaves no outdated attribute in effect. */
+    public void write(String text) throws IOException {
+        AtomicFile.write(file, out -> out.write(text.getBytes(UTF_8)));
+        try {
+            attributes().write(name, UTF_8.encode(text));
+        } catch (IOException e) { // not supported, so the file stays
+            return;
+        }
+        Files.delete(file);
+    }
+
+    /** Returns the time by the clock that dates the folder's files, which may be coarse or another machine's. */
+    public FileTime now() throws IOException {
+        Path probe = Files.createTempFile(file.toAbsolutePath().getParent(), "." + name, ".partial");
+        try {
+            return Files.getLastModifiedTime(probe);
+        } finally {
+            Files.delete(probe);
+        }
+    }
+
+    private UserDefinedFileAttributeView attributes() throws IOException {
+        UserDefinedFileAttributeView view = Files.getFileAttributeView(owner, UserDefinedFileAttributeView.class);
+        if (view == null) {
+            throw new IOException(owner + " has no extended attributes");
+        }
+        return view;
+    }
+}
