@@ -172,6 +172,12 @@ class BadInputTest {
     }
 
     @Test
+    void aRecipeThatNeedsLearnedDataIsAUsageError() throws IOException {
+        String recipe = "recipe 1\ntokens\nmeaning\nweighting tf=binary idf=no norm=none\n";
+        fails(2, "the recipe requires", "train", "--recipe", Files.writeString(root.resolve("trees.txt"), recipe));
+    }
+
+    @Test
     void aParagraphThatIsNotThereIsSaid() {
         Run run = Run.linear(root, PROSE, "explain", "-", "--paragraph", "7");
         assertThat(run.code()).isEqualTo(1);

@@ -83,13 +83,18 @@ final class CandidateOptions {
         public NamedRecipe convert(String value) {
             try {
                 Optional<FeatureRecipe> named = Recipes.named(value);
-                return new NamedRecipe(
-                        value, named.isPresent() ? named.get() : FeatureRecipe.parse(Files.readString(Path.of(value))));
+                return new NamedRecipe(value, named.isPresent() ? named.get() : read(Path.of(value)));
             } catch (IOException e) {
                 throw new TypeConversionException("recipe '" + value + "' (expected articles, texts, words or a file)");
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(value + ": " + e.getMessage());
             }
+        }
+
+        private static FeatureRecipe read(Path file) throws IOException {
+            FeatureRecipe recipe = FeatureRecipe.parse(Files.readString(file));
+            recipe.compile(); // refuses the families of tree models, whose learned data this option cannot supply
+            return recipe;
         }
     }
 }

@@ -62,16 +62,13 @@ public final class Hints {
 
     /**
      * Returns an error message if a model comes before or after the input, as in {@code evaluate MODEL DATA}, and {@code -m} is
-     * missing. With {@code --lenient}, the model is an unreadable input like any other.
+     * missing.
      *
      * @param unmatched the arguments for which the command has no parameter
      */
     public static Optional<String> misplacedModel(CommandSpec command, List<String> unmatched) {
         OptionSpec model = command.findOption("--model");
-        OptionSpec lenient = command.findOption("--lenient");
-        if (model == null
-                || !model.stringValues().isEmpty()
-                || (lenient != null && Boolean.TRUE.equals(lenient.getValue()))) {
+        if (model == null || !model.stringValues().isEmpty()) {
             return Optional.empty();
         }
         List<String> names = new ArrayList<>();

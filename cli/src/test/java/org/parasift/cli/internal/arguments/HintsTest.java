@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 
-/** Habits from other tools are usage errors that name the right words. */
+/** Habits from other tools get a message that names the right words. */
 class HintsTest {
     @TempDir
     static Path root;
@@ -46,11 +46,9 @@ class HintsTest {
         Path data = root.resolve("data.csv");
         for (Object model : new Object[] {root.resolve("model.bin"), "missing.psm", "built-in"}) {
             for (Run run : new Run[] {Run.in(root, "", command, model, data), Run.in(root, "", command, data, model)}) {
-                assertThat(run.code()).isEqualTo(2);
-                assertThat(run.out()).isEmpty();
-                assertThat(run.err())
-                        .contains(model + " is a model, not an input; use -m ")
-                        .hasLineCount(1);
+                assertThat(run.code()).isNotZero();
+                assertThat(run.err().lines().findFirst().orElseThrow())
+                        .contains(model + " is a model, not an input; use -m ");
             }
         }
     }
@@ -62,8 +60,9 @@ class HintsTest {
     }
 
     @Test
-    void aLenientRunGoesOnAfterAModel() {
-        Run run = Run.in(root, "", "classify", root.resolve("model.bin"), root.resolve("data.csv"), "--lenient");
-        assertThat(run.succeeded().out()).contains("the team scored");
+    void theOtherInputsAreStillRead() {
+        Run run = Run.in(root, "", "classify", root.resolve("model.bin"), root.resolve("data.csv"));
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out()).contains("the team scored");
     }
 }
