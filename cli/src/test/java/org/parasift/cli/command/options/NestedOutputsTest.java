@@ -19,8 +19,10 @@ import org.parasift.cli.Run;
 class NestedOutputsTest {
     private static final String STORY =
             "Russian and Ukrainian negotiators met in Istanbul on Monday to discuss a ceasefire.\n";
-    private static final String RECIPE = "Whisk the eggs with the sugar, and fold in the flour and the melted butter.\n"
-            + "Bake the cake for forty minutes, and serve it with whipped cream and strawberries.\n";
+    private static final String RECIPE = """
+            Whisk the eggs with the sugar, and fold in the flour and the melted butter.
+            Bake the cake for forty minutes, and serve it with whipped cream and strawberries.
+            """;
 
     private final Path root;
 
