@@ -209,6 +209,13 @@ class WordingTest {
     }
 
     @Test
+    void onePitchDoesNotProtectTheNext() {
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 20));
+        String text = article(PITCH, PITCH.replace("Egypt", "Jordan"), TRAFFIC);
+        assertThat(reasons(cleaner(guarded), text)).containsExactly(PITCH_REASON, PITCH_REASON);
+    }
+
+    @Test
     void anAdvertisementThatTheNetworkTakesForATeaserIsLoggedAsAnAdvertisement() {
         Model teasers = HandSetPass.model(5, Output.TEASER);
         String advertisement = "Please send money to our casino";

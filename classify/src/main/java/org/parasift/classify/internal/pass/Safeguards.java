@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pass;
 
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.parasift.classify.internal.score.Protection;
 import org.parasift.classify.internal.settings.PassSetting;
 import org.parasift.classify.internal.settings.PassSettings;
@@ -15,9 +16,15 @@ import org.parasift.classify.internal.unrelated.StoryPitches;
  * Finds the reasons why a paragraph of one story may belong there although it reads like a pitch or soft news.
  *
  * @param isSetApart tests whether markup sets the paragraph at a position in the story apart
+ * @param isPitch tests the wording of a text
  * @param isGeopolitics whether the story is about geopolitics, or the model treats all stories alike
  */
-record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart, boolean isGeopolitics) {
+record Safeguards(
+        PassSettings settings,
+        StoryForm form,
+        IntPredicate isSetApart,
+        Predicate<String> isPitch,
+        boolean isGeopolitics) {
 
     /** Returns the protection of the strongest safeguard that applies. */
     Protection of(StoryInputs.Suspect suspect, Content content, boolean knowsLanguage) {
@@ -47,7 +54,7 @@ record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart
                 forPlace(suspect.position()),
                 penalty(PassSetting.INTRODUCED, form.isIntroduced(suspect.firstOfRun())),
                 penalty(PassSetting.PITCH_MIXED, hasStory));
-        boolean mayAddressReader = !isGeopolitics || form.continuesAddress(suspect.position());
+        boolean mayAddressReader = !isGeopolitics || form.continuesAddress(suspect.position(), isPitch);
         double penalty = forForm + penalty(PassSetting.PITCH_OTHER_TOPIC, mayAddressReader);
         return penalty > 0 ? protection(Protection.Kind.STORY_FORM, penalty) : Protection.NONE;
     }
@@ -70,7 +77,7 @@ record Safeguards(PassSettings settings, StoryForm form, IntPredicate isSetApart
                 penalty(PassSetting.NOTICE, content == Content.NOTICE),
                 penalty(
                         PassSetting.PITCH_OTHER_TOPIC,
-                        content != Content.SOFT_NEWS && form.continuesAddress(suspect.position())),
+                        content != Content.SOFT_NEWS && form.continuesAddress(suspect.position(), isPitch)),
                 forPlace(suspect.position()));
     }
 

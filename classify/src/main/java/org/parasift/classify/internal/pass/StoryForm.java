@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -175,12 +176,17 @@ final class StoryForm {
     /**
      * Returns whether that paragraph may be a call to act in a speech, a column or advice. A number, such as a price or a
      * discount, points to an advertisement instead.
+     *
+     * @param isPitch tests the earlier paragraphs, since the "we" of an advertisement is not the story's
      */
-    boolean continuesAddress(int position) {
+    boolean continuesAddress(int position, Predicate<String> isPitch) {
         return text(position).chars().noneMatch(Character::isDigit)
                 && IntStream.range(Math.max(0, position - ADDRESS_REACH), position)
-                        .mapToObj(earlier -> QUOTED.matcher(text(earlier)).replaceAll(" "))
-                        .anyMatch(unquoted -> ADDRESS.matcher(unquoted).find());
+                        .mapToObj(this::text)
+                        .filter(earlier -> ADDRESS.matcher(
+                                        QUOTED.matcher(earlier).replaceAll(" "))
+                                .find())
+                        .anyMatch(isPitch.negate());
     }
 
     private static boolean isQuestion(String text) {

@@ -212,6 +212,7 @@ public final class UnrelatedPass implements Pass {
                 settings,
                 form,
                 position -> isSetApart.test(story.firstUnit + story.paragraphs[position]),
+                paragraph -> pitches.isPresent() && pitches.get().isPitch(paragraph),
                 isGeopolitics(table));
     }
 

@@ -15,6 +15,9 @@ public final class StoryPitches {
     /** A paragraph with a lower score is never a pitch. */
     private static final double SUSPECT = -3;
 
+    /** A speech's own paragraphs rarely have a higher score. */
+    private static final double CLEAR = 2;
+
     /** Lower scores of the story count as this one: they all say that it does not address its reader. */
     private static final double IMPERSONAL = -8;
 
@@ -76,13 +79,22 @@ public final class StoryPitches {
         return suspect.readsLikePitch && mixedLines.hasStory(text);
     }
 
+    /** Returns whether the words of a text are clearly those of a pitch. */
+    public boolean isPitch(String text) {
+        return describe(text).get(Evidence.PITCH) > CLEAR;
+    }
+
     /** Returns whether a text on its own reads like an advertisement, rather than like a site's notice or prompt. */
     public boolean isAdvertisement(String text) {
-        Page page = new Page();
-        page.open(text, Tokenizer.standard());
-        Inputs inputs = describe(page, 0);
+        Inputs inputs = describe(text);
         return inputs.get(Evidence.PITCH) > 0
                 && inputs.get(Evidence.ADVERTISEMENT) > Math.max(0, inputs.get(Evidence.NOTICE));
+    }
+
+    private Inputs describe(String text) {
+        Page page = new Page();
+        page.open(text, Tokenizer.standard());
+        return describe(page, 0);
     }
 
     private Inputs describe(Page page, int paragraph) {
