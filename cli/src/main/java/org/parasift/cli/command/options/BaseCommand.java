@@ -46,7 +46,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         Optional<InputOptions> input = InputOptions.of(spec);
         if (input.isPresent()) {
             // The model fails like any unreadable input, so "clean *" still cleans the other files.
-            misplaced.ifPresent(console::complain);
+            misplaced.ifPresent(hint -> console.complain(hint + " (continuing with the built-in model)"));
             nestedOutputs.exclude(spec, input.get());
         } else {
             check(misplaced.isEmpty(), misplaced.orElse(""));
@@ -54,7 +54,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         guard = checkFiles();
         nestedOutputs.tell(console);
         run();
-        nestedOutputs.markFiles();
+        nestedOutputs.markFinished();
         console.out().flush();
         return exitCode;
     }

@@ -1,12 +1,15 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.internal.note.FileNote;
@@ -18,21 +21,39 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * Keeps a command from reading those of its outputs that lie inside an input folder.
  *
- * <p>A path alone cannot tell an earlier result from an article that the user is about to overwrite. A run therefore marks the
- * files that it writes there, and the folders that it finds empty. Only new and marked outputs are left out of the input. Anything
- * else remains an input, which the {@link OverwriteGuard} protects.
+ * <p>A path alone cannot tell an earlier result from an article that the user is about to overwrite. A run therefore marks
+ * what it writes there with its command, its option and the state of the files. An output is left out of the input only if it is new
+ * or still matches its mark. Anything else remains an input, which the {@link OverwriteGuard} protects.
  */
 final class NestedOutputs {
     private static final List<String> OPTIONS = List.of("--output", "--out-dir", "--removed", "--rejects", "--report");
     private static final String MARK = "parasift.output";
 
-    /** The outputs to leave out, spelled as the listing of their input folder spells them. */
-    private final List<Path> files = new ArrayList<>();
+    /** The state of a folder that a run is filling, or was filling when it was interrupted. */
+    private static final String UNFINISHED = "unfinished";
 
-    private final List<Path> folders = new ArrayList<>();
+    /** The outputs to leave out, spelled as the listing of their input folder spells them. */
+    private final List<Output> excluded = new ArrayList<>();
+
     private final List<String> messages = new ArrayList<>();
 
-    private record Output(Path path, boolean isFolder) {}
+    /** @param writer the command and the option that name the output */
+    private record Output(Path path, boolean isFolder, String writer) {
+        void mark(String state) throws IOException {
+            note().write(writer + " " + state);
+        }
+
+        boolean isUnchanged() throws IOException {
+            Optional<String> mark = note().read();
+            return mark.isPresent()
+                    && (mark.get().equals(writer + " " + UNFINISHED)
+                            || mark.get().equals(writer + " " + state(path)));
+        }
+
+        private FileNote note() {
+            return isFolder ? FileNote.ofFolder(path, MARK) : FileNote.ofFile(path, MARK);
+        }
+    }
 
     /** Finds the nested outputs of a parsed command line, and removes them from the command's input. */
     void exclude(CommandSpec command, InputOptions input) throws IOException {
@@ -41,14 +62,12 @@ final class NestedOutputs {
         } catch (InvalidPathException e) {
             return; // the command reports it
         }
-        List<String> excluded = new ArrayList<>();
-        for (Path file : files) {
-            excluded.addAll(List.of(file.toString(), file + ".partial", file + ".resume"));
+        List<String> paths = new ArrayList<>();
+        for (Output output : excluded) {
+            String path = output.path().toString();
+            paths.addAll(output.isFolder() ? List.of(path) : List.of(path, path + ".partial", path + ".resume"));
         }
-        for (Path folder : folders) {
-            excluded.add(folder.toString());
-        }
-        input.exclude(excluded);
+        input.exclude(paths);
     }
 
     private void find(CommandSpec command, List<String> names) throws IOException {
@@ -70,11 +89,7 @@ final class NestedOutputs {
             for (Output output : outputs) {
                 if (output.path().startsWith(root) && !output.path().equals(root)) {
                     Path path = input.resolve(root.relativize(output.path()));
-                    if (output.isFolder()) {
-                        addFolder(path);
-                    } else {
-                        addFile(path);
-                    }
+                    add(new Output(path, output.isFolder(), output.writer()));
                 }
             }
         }
@@ -94,7 +109,7 @@ final class NestedOutputs {
                     || (fillsFolders && OptionValues.isFolder(given))
                     || (name.equals("--rejects") && Files.isDirectory(Path.of(given)));
             Optional<Path> path = isFolder ? Optional.of(Path.of(given)) : SingleOutputOption.file(given, command);
-            path.ifPresent(named -> outputs.add(new Output(real(named), isFolder)));
+            path.ifPresent(named -> outputs.add(new Output(real(named), isFolder, command.name() + " " + name)));
         }
         return outputs;
     }
@@ -119,24 +134,17 @@ final class NestedOutputs {
         }
     }
 
-    private void addFile(Path file) throws IOException {
-        if (Files.notExists(file)) {
-            files.add(file);
-        } else if (Files.isRegularFile(file)
-                && FileNote.ofFile(file, MARK).read().equals(Optional.of(stamp(file)))) {
-            files.add(file);
-            messages.add(file + ": the output of an earlier run, not read as input");
-        }
-    }
-
-    private void addFolder(Path folder) throws IOException {
-        if (Files.notExists(folder) || isEmptyFolder(folder)) {
-            folders.add(folder);
-        } else if (FileNote.ofFolder(folder, MARK).read().isPresent()) {
-            folders.add(folder);
-            messages.add(folder + ": the output folder of an earlier run, not read as input");
-        } else if (Files.isDirectory(folder) && !FolderFiles.isIgnoredFolder(String.valueOf(folder.getFileName()))) {
-            messages.add(folder + ": this output folder is inside the input, so its files are read as input too"
+    private void add(Output output) throws IOException {
+        Path path = output.path();
+        if (Files.notExists(path) || (output.isFolder() && isEmptyFolder(path))) {
+            excluded.add(output);
+        } else if (output.isUnchanged()) {
+            excluded.add(output);
+            messages.add(path + ": the output of an earlier run, not read as input");
+        } else if (output.isFolder()
+                && Files.isDirectory(path)
+                && !FolderFiles.isIgnoredFolder(String.valueOf(path.getFileName()))) {
+            messages.add(path + ": this output folder is inside the input, so its files are read as input too"
                     + " (if they are earlier results, delete the folder)");
         }
     }
@@ -146,13 +154,29 @@ final class NestedOutputs {
             return false;
         }
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.allMatch(entry -> String.valueOf(entry.getFileName()).startsWith("."));
+            return entries.allMatch(NestedOutputs::isHidden);
         }
     }
 
-    /** A file that has been edited since is the user's. */
-    private static String stamp(Path file) throws IOException {
-        return Files.size(file) + " " + Files.getLastModifiedTime(file).toMillis();
+    private static boolean isHidden(Path file) {
+        return String.valueOf(file.getFileName()).startsWith(".");
+    }
+
+    /** Sums up the names, sizes and times of a file or of a folder's files. If any has changed since, it may be the user's. */
+    private static String state(Path output) throws IOException {
+        long sum = 0;
+        try (Stream<Path> paths = Files.walk(output)) {
+            for (Iterator<Path> each = paths.iterator(); each.hasNext(); ) {
+                Path file = each.next();
+                if (Files.isRegularFile(file) && (file.equals(output) || !isHidden(file))) {
+                    String stamp =
+                            output.relativize(file) + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
+                    sum += UUID.nameUUIDFromBytes(stamp.getBytes(StandardCharsets.UTF_8))
+                            .getMostSignificantBits();
+                }
+            }
+        }
+        return Long.toHexString(sum);
     }
 
     /** Reports the outputs that already have content. */
@@ -164,22 +188,21 @@ final class NestedOutputs {
 
     /** Creates and marks the folders. This precedes their first file, so that an interrupted run can be resumed. */
     void markFolders() throws IOException {
-        for (Path folder : folders) {
-            FileNote note = FileNote.ofFolder(Files.createDirectories(folder), MARK);
-            if (note.read().isEmpty()) {
-                note.write("folder");
+        for (Output output : excluded) {
+            if (output.isFolder()) {
+                Files.createDirectories(output.path());
+                output.mark(UNFINISHED);
             }
         }
     }
 
-    /** Marks the files, once they are complete. */
-    void markFiles() {
-        for (Path file : files) {
+    /** Marks the files and folders, once they are complete. */
+    void markFinished() {
+        for (Output output : excluded) {
             try {
-                FileNote.ofFile(file, MARK).write(stamp(file));
+                output.mark(state(output.path()));
             } catch (IOException e) {
-                // The result is complete. Without the mark, the next run takes it for an input and refuses to replace
-                // it.
+                // The result is complete. Without the mark, the next run refuses to replace it.
             }
         }
     }

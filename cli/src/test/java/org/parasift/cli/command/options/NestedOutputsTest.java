@@ -80,6 +80,23 @@ class NestedOutputsTest {
     }
 
     @Test
+    void aFolderWithAnEditedResultIsTheUsers() throws IOException {
+        run("clean /in --out-dir /in/clean").succeeded();
+        Path own = Files.writeString(root.resolve("in/clean/a.txt"), "My correction\n");
+        assertThat(run("clean /in --out-dir /in/clean").err()).contains("would overwrite the input");
+        assertThat(own).hasContent("My correction");
+    }
+
+    @Test
+    void anotherCommandOrOptionDoesNotReplaceAResult() throws IOException {
+        run("clean /in -o /in/all.jsonl").succeeded();
+        String cleaned = Files.readString(root.resolve("in/all.jsonl"));
+        assertThat(run("classify /in -o /in/all.jsonl").code()).isEqualTo(2);
+        assertThat(run("clean /in --removed /in/all.jsonl").code()).isEqualTo(2);
+        assertThat(root.resolve("in/all.jsonl")).content().isEqualTo(cleaned);
+    }
+
+    @Test
     void aResultIsAnInputIfItIsNamedOrTheOutputIsAnother() {
         run("tokenize /in -o /in/tokens.txt").succeeded();
         assertThat(run("tokenize /in /in/tokens.txt -o /in/tokens.txt").code()).isEqualTo(2);
