@@ -50,9 +50,9 @@ class TerminalSummaryTest {
     void explainGivesEachParagraphADecisionAndItsReasons() {
         String shown = summary("explain", NEWS);
         assertThat(shown)
-                .contains("for geopolitics: +")
+                .contains("geopolitics score: +")
                 .containsPattern("\n  1  DROP .* Share this article\n     \\w")
-                .containsPattern("\n  2  KEEP .*…\n     for spam: ");
+                .containsPattern("\n  2  KEEP .*…\n     spam score: ");
         assertThat(shown.lines()).allMatch(line -> line.length() <= 80);
     }
 

@@ -32,8 +32,8 @@ public record ContributionList(int limit, boolean hasNames) {
     static String inLine(List<Reason> sorted, String label, int width) {
         String line = "";
         for (Reason reason : sorted) {
-            String longer = (line.isEmpty() ? "for " + label + ": " : line + ", ")
-                    + Figures.signed(reason.contribution()) + " " + Wording.of(reason);
+            String longer = (line.isEmpty() ? label + " score: " : line + ", ") + Figures.signed(reason.contribution())
+                    + " " + Wording.of(reason);
             if (longer.length() > width) {
                 break;
             }
