@@ -864,6 +864,7 @@
               <use>false</use>
               <doctitle>${project.artifactId} ${project.version}</doctitle>
               <windowtitle>${project.artifactId} ${project.version}</windowtitle>
+              <bottom>Licensed under the Apache License, Version 2.0.</bottom>
               <!-- The subpackages of features are internal, but keep the names that they were released with. -->
               <excludePackageNames>*.internal,*.internal.*,org.parasift.features.*</excludePackageNames>
               <!-- Uses the class path. As a module, a jar would list the internal packages that it exports to the other jars,
