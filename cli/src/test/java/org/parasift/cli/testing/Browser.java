@@ -28,6 +28,9 @@ public final class Browser implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long TIMEOUT_SECONDS = 60;
 
+    /** If Chromium opens a local file while it is still starting, it sometimes loses the file's storage on reloading. */
+    private static final int START_UP_MILLIS = 1000;
+
     private final Process process;
     private final WebSocket socket;
     private final BlockingQueue<JsonNode> answers = new LinkedBlockingQueue<>();
@@ -88,6 +91,9 @@ public final class Browser implements AutoCloseable {
         List<String> lines = Files.readAllLines(port);
         Browser browser = new Browser(process, URI.create("ws://127.0.0.1:" + lines.get(0) + lines.get(1)));
         browser.attach(width, height);
+        if (address.startsWith("file:")) {
+            Thread.sleep(START_UP_MILLIS);
+        }
         browser.go(address);
         return browser;
     }
