@@ -28,6 +28,12 @@
       <outputDirectory>seeds</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
+    <!-- At the same path as in a checkout, so that the manual's commands work unchanged. -->
+    <fileSet>
+      <directory>../docs/examples</directory>
+      <outputDirectory>docs/examples</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <fileSet>
       <directory>${project.build.directory}/licences</directory>
       <outputDirectory>licences</outputDirectory>
