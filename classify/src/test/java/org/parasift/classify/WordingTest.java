@@ -261,6 +261,29 @@ class WordingTest {
         assertThat(alone(MODEL, "Read more: " + HEADLINE)).isEqualTo(Decision.DROP);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "Send money for the ceasefire, Egypt begs Israel | true",
+                "Send Money for the Ceasefire, Egypt Tells U.S. and Israel | true",
+                "Send money for the ceasefire, pleads Egypt's president | true",
+                "Send money for the ceasefire in Egypt, doctors plead | true",
+                "“Send money for the ceasefire,” Egypt urged the US on Monday. | true",
+                "Send money for the ceasefire in Egypt, and tell a friend | false",
+                "Send money for the ceasefire in Egypt, our volunteer begs | false",
+                "Send money for the ceasefire in Egypt, experts say | false",
+                "Egypt wants a ceasefire, Israel told reporters. Send money now | false",
+                "The home side won the football match with two late goals, a source told reporters | false",
+                "Read more: Send money for the ceasefire, Egypt begs Israel | false"
+            })
+    void aSingleAppealStaysIfItIsReported(String text, boolean stays) {
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 40));
+        assertThat(alone(MODEL, text)).isEqualTo(Decision.DROP);
+        assertThat(alone(guarded, text)).isEqualTo(stays ? Decision.REVIEW : Decision.DROP);
+    }
+
     @Test
     void withoutTheTopicFilterASinglePitchGoesAndSoftNewsStays() {
         assertThat(alone(MODEL, SPORT)).isEqualTo(Decision.DROP);

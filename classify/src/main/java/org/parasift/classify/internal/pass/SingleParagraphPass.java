@@ -16,6 +16,7 @@ import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.PreparedText;
+import org.parasift.classify.internal.score.Protection;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
 import org.parasift.classify.internal.score.UnrelatedScorer;
@@ -50,6 +51,7 @@ public final class SingleParagraphPass implements Pass {
     private final UnitScores scores;
     private final DecisionPolicy policy;
     private final double pitchPenalty;
+    private final Protection forReportedAppeal;
 
     /** Whether a doubtful topic raises the probability, as in formats 8 and 9. */
     private final boolean hasFloor;
@@ -65,6 +67,8 @@ public final class SingleParagraphPass implements Pass {
         NetworkScorer weights = (NetworkScorer) network.model().scorer();
         this.policy = policy;
         this.pitchPenalty = settings.get(PassSetting.PITCH_ANY_TOPIC);
+        this.forReportedAppeal =
+                new Protection(Protection.Kind.STORY_FORM, 0, settings.get(PassSetting.PITCH_OTHER_TOPIC));
         this.hasFloor =
                 model.wording().isEmpty() && policy.decide(Logistic.of(UnrelatedScorer.DOUBTFUL)) != Decision.DROP;
         this.network = network;
@@ -112,9 +116,12 @@ public final class SingleParagraphPass implements Pass {
     }
 
     private boolean knowsLanguage() {
-        String language = identifier.apply(
-                new String(reader.page().chars(), 0, network.text().length()));
+        String language = identifier.apply(text());
         return LanguageGroup.isGroup(language) || reader.model().languages().contains(language);
+    }
+
+    private String text() {
+        return new String(reader.page().chars(), 0, network.text().length());
     }
 
     /** The network does not score a single sentence in another language, so its score is no input here. */
@@ -164,6 +171,9 @@ public final class SingleParagraphPass implements Pass {
         }
         UnrelatedScorer anyKind = sumOfOdds(kinds);
         anyKind.select(0, table.size() - 1);
+        if (anyKind.isPitch() && ReportedAppeal.matches(text())) {
+            anyKind.protect(forReportedAppeal);
+        }
         scores.compute(anyKind, 0);
 
         for (int i = 0; i < table.size(); i++) {

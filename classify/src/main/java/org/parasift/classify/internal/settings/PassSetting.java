@@ -32,7 +32,7 @@ public enum PassSetting {
     /** The same in a single paragraph that may be on any topic, such as advice or a product review. */
     PITCH_ANY_TOPIC("pitch.any-topic-penalty", 0),
 
-    /** The most that is subtracted where a story may address its reader: on another topic, or in a speech or advice. */
+    /** The most that is subtracted where a story may address its reader: on another topic, or in a speech, appeal or advice. */
     PITCH_OTHER_TOPIC("pitch.other-topic-penalty", 0),
 
     /** The same in a line that also has story text. */
