@@ -271,7 +271,12 @@ class WordingTest {
                 "Send money for the ceasefire, pleads Egypt's president | true",
                 "Send money for the ceasefire in Egypt, doctors plead | true",
                 "“Send money for the ceasefire,” Egypt urged the US on Monday. | true",
-                "Send money for the ceasefire in Egypt, and tell a friend | false",
+                "Send money for the ceasefire, Egypt begs G7 | true",
+                "Send money for the ceasefire in Egypt, and always tell a friend | false",
+                "Send money for the ceasefire in Egypt, no questions asked. | false",
+                "Send money to Ceasefire Egypt, the podcast that tells the story | false",
+                "Send money for the ceasefire and earn $5,000, Egypt tells savers | false",
+                "READ MORE Send money for the ceasefire, Egypt begs Israel | false",
                 "Send money for the ceasefire in Egypt, our volunteer begs | false",
                 "Send money for the ceasefire in Egypt, experts say | false",
                 "Egypt wants a ceasefire, Israel told reporters. Send money now | false",
@@ -279,9 +284,21 @@ class WordingTest {
                 "Read more: Send money for the ceasefire, Egypt begs Israel | false"
             })
     void aSingleAppealStaysIfItIsReported(String text, boolean stays) {
-        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_OTHER_TOPIC, 40));
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_ANY_TOPIC, 40));
         assertThat(alone(MODEL, text)).isEqualTo(Decision.DROP);
-        assertThat(alone(guarded, text)).isEqualTo(stays ? Decision.REVIEW : Decision.DROP);
+        assertThat(alone(guarded, text) != Decision.DROP).isEqualTo(stays);
+    }
+
+    @Test
+    void aReportedAppealKeepsAProbabilityOfItsOwn() {
+        String text = "Send money for the ceasefire, Egypt begs Israel";
+        Model guarded = MODEL.withPassSettings(PassSettings.DEFAULT.with(PassSetting.PITCH_ANY_TOPIC, 3));
+        assertThat(logOdds(guarded, text)).isCloseTo(logOdds(MODEL, text) - 3, within(1e-3));
+    }
+
+    private static double logOdds(Model model, String text) {
+        double probability = ParagraphClassifier.of(model).classifyText(text).probability("spam");
+        return Math.log(probability / (1 - probability));
     }
 
     @Test

@@ -51,7 +51,6 @@ public final class SingleParagraphPass implements Pass {
     private final UnitScores scores;
     private final DecisionPolicy policy;
     private final double pitchPenalty;
-    private final Protection forReportedAppeal;
 
     /** Whether a doubtful topic raises the probability, as in formats 8 and 9. */
     private final boolean hasFloor;
@@ -67,8 +66,6 @@ public final class SingleParagraphPass implements Pass {
         NetworkScorer weights = (NetworkScorer) network.model().scorer();
         this.policy = policy;
         this.pitchPenalty = settings.get(PassSetting.PITCH_ANY_TOPIC);
-        this.forReportedAppeal =
-                new Protection(Protection.Kind.STORY_FORM, 0, settings.get(PassSetting.PITCH_OTHER_TOPIC));
         this.hasFloor =
                 model.wording().isEmpty() && policy.decide(Logistic.of(UnrelatedScorer.DOUBTFUL)) != Decision.DROP;
         this.network = network;
@@ -172,7 +169,8 @@ public final class SingleParagraphPass implements Pass {
         UnrelatedScorer anyKind = sumOfOdds(kinds);
         anyKind.select(0, table.size() - 1);
         if (anyKind.isPitch() && ReportedAppeal.matches(text())) {
-            anyKind.protect(forReportedAppeal);
+            // A fixed penalty, because a ceiling would give all such paragraphs the same probability.
+            anyKind.protect(new Protection(Protection.Kind.STORY_FORM, pitchPenalty, pitchPenalty));
         }
         scores.compute(anyKind, 0);
 

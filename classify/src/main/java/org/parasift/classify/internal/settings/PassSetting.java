@@ -29,10 +29,10 @@ public enum PassSetting {
     /** Subtracted from the log-odds of a pitch in a segment or in joined lines. */
     PITCH_PART("pitch.part-penalty", 0),
 
-    /** The same in a single paragraph that may be on any topic, such as advice or a product review. */
+    /** The same in a single paragraph that may be on any topic, such as advice or a product review, or that reports an appeal. */
     PITCH_ANY_TOPIC("pitch.any-topic-penalty", 0),
 
-    /** The most that is subtracted where a story may address its reader: on another topic, or in a speech, appeal or advice. */
+    /** The most that is subtracted where a story may address its reader: on another topic, or in a speech or advice. */
     PITCH_OTHER_TOPIC("pitch.other-topic-penalty", 0),
 
     /** The same in a line that also has story text. */
