@@ -39,7 +39,7 @@ from ._training import TrainedTopic, learn_templates, train_topic
 if TYPE_CHECKING:
     from typing_extensions import Unpack
 
-__version__ = "1.0.0"
+__version__ = "2.0.0"
 __all__ = [
     "Cleaned",
     "Cleaner",
