@@ -18,6 +18,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.NetworkScorer;
 import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.settings.PassSettings;
 import org.parasift.classify.internal.template.PageTuning;
@@ -516,14 +517,19 @@ public final class Model {
      * removed other labels before, its drop and review thresholds are reset to 0.5. With two labels, the drop threshold is at
      * least the {@linkplain #labelThresholds label's own}.
      *
+     * <p>A model from scratch that has seen no article cleans only after this call, or if its training named the labels.
+     *
      * @param labels some, but not all, of the model's labels
-     * @return a copy, or this model if it already removes these labels
+     * @return a copy, or this model if it already cleans by removing these labels
      * @throws IllegalArgumentException for an unknown label, for none or all of them, or if this is a news model, whose
      *     label to remove is fixed
      */
     public Model withDropLabels(Collection<String> labels) {
         List<String> sorted = labels.stream().distinct().sorted().toList();
         LabelRules.requireSomeOf(labels(), sorted);
+        if (options().requiresDropLabel()) {
+            return withManifest(DropLabelRequirement.metIn(manifest())).withDropLabels(sorted);
+        }
         if (sorted.equals(dropLabels())) {
             return this;
         }

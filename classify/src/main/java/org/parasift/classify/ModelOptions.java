@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.classify.internal.template.TemplateThresholds;
 
 /**
@@ -14,14 +15,16 @@ import org.parasift.classify.internal.template.TemplateThresholds;
  * @param markupRelease the release that introduced this markup model; empty for that of release 0.3.0
  * @param topicDropThreshold the drop threshold that the topic filter keeps after {@link Model#withDropThreshold}
  * @param templateThresholds the thresholds for learning site templates; empty for those of release 0.5.0
+ * @param requiresDropLabel whether the model cleans only after {@link Model#withDropLabels}
  */
 record ModelOptions(
         boolean usesMarkup,
         Optional<String> markupRelease,
         OptionalDouble topicDropThreshold,
-        Optional<TemplateThresholds> templateThresholds) {
+        Optional<TemplateThresholds> templateThresholds,
+        boolean requiresDropLabel) {
     static final ModelOptions NONE =
-            new ModelOptions(false, Optional.empty(), OptionalDouble.empty(), Optional.empty());
+            new ModelOptions(false, Optional.empty(), OptionalDouble.empty(), Optional.empty(), false);
 
     /** The first release with the current built-in markup model. */
     static final String CURRENT_MARKUP = "0.4.0";
@@ -33,13 +36,18 @@ record ModelOptions(
 
     /** Returns a copy that uses the current built-in markup model. */
     ModelOptions withBuiltInMarkup() {
-        return new ModelOptions(true, Optional.of(CURRENT_MARKUP), topicDropThreshold, templateThresholds);
+        return new ModelOptions(
+                true, Optional.of(CURRENT_MARKUP), topicDropThreshold, templateThresholds, requiresDropLabel);
     }
 
     /** Fixes the drop threshold of the topic filter, unless it is already fixed. */
     ModelOptions keepingTopicDropThreshold(double threshold) {
         return new ModelOptions(
-                usesMarkup, markupRelease, OptionalDouble.of(topicDropThreshold.orElse(threshold)), templateThresholds);
+                usesMarkup,
+                markupRelease,
+                OptionalDouble.of(topicDropThreshold.orElse(threshold)),
+                templateThresholds,
+                requiresDropLabel);
     }
 
     /** Returns the thresholds of the topic filter, given those for paragraphs. */
@@ -63,7 +71,10 @@ record ModelOptions(
                 markup == null ? usesMarkup : markup.equals(BUILT_IN),
                 Optional.ofNullable(manifest.get(MARKUP_RELEASE)).or(() -> markupRelease),
                 threshold == null ? topicDropThreshold : OptionalDouble.of(Double.parseDouble(threshold)),
-                TemplateThresholds.of(manifest).or(() -> templateThresholds));
+                TemplateThresholds.of(manifest).or(() -> templateThresholds),
+                manifest.containsKey(DropLabelRequirement.KEY)
+                        ? DropLabelRequirement.isIn(manifest)
+                        : requiresDropLabel);
     }
 
     /** Returns a manifest that has these options. A stored threshold keeps its spelling, so that its file keeps its bytes. */
@@ -76,6 +87,9 @@ record ModelOptions(
         topicDropThreshold.ifPresent(
                 threshold -> entries.putIfAbsent(TOPIC_DROP_THRESHOLD, Double.toString(threshold)));
         templateThresholds.ifPresent(own -> entries.putIfAbsent(TemplateThresholds.KEY, own.toString()));
+        if (requiresDropLabel) {
+            entries.put(DropLabelRequirement.KEY, DropLabelRequirement.REQUIRED);
+        }
         return entries;
     }
 }

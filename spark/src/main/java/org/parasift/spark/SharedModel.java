@@ -48,7 +48,9 @@ final class SharedModel implements Serializable {
         this.rescue = rescue;
         this.pages = pages;
         this.bytes = bytes;
+        // A model that may not clean is refused here, on the driver, instead of in every task.
         this.classifier = pages.applyTo(ParagraphClassifier.of(model));
+        ArticleCleaner.of(this.classifier);
     }
 
     /** Reads a model from the driver's disk or, failing that, from any path that Hadoop can open. */

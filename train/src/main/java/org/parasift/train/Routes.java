@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
 import org.parasift.train.corpus.Corpus;
@@ -51,9 +52,12 @@ record Routes(Corpus corpus, TrainingOptions options) {
         TrainRun.Settings best = settings().with(selected.best());
         TrainRun.Progress progress = new AfterChoice(
                 options.progress, choice.isPresent() ? candidates.all().size() : 0);
-        TrainedModel trained = TrainRun.train(corpus, best, choice, labelOptions(), progress)
-                .withRemovals()
-                .warned(route.adviceOnCleaning(corpus, options).stream().toList());
+        TrainedModel trained =
+                TrainRun.train(corpus, best, choice, labelOptions(), progress).withRemovals();
+        if (!DropLabelRequirement.isIn(trained.model().manifest())) {
+            trained = trained.warned(
+                    route.adviceOnCleaning(corpus, options).stream().toList());
+        }
         return new RunDetails.FromScratch(
                 TrainRun.outcome(corpus, best, choice, trained),
                 choice,

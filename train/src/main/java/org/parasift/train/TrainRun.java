@@ -230,7 +230,12 @@ public final class TrainRun {
         int folds = split.folds();
         IntConsumer begins = fold -> progress.step(
                 fold < folds ? "fold " + (fold + 1) + " of " + folds : "fitting on all rows", fold + 1, folds + 3);
-        return settings.training(corpus, split, extraction.join()).train(options, tried, begins, done);
+        TrainedModel trained =
+                settings.training(corpus, split, extraction.join()).train(options, tried, begins, done);
+        boolean hasSeenArticle = !corpus.plain()
+                && corpus.articles().stream()
+                        .anyMatch(article -> article.paragraphs().size() > 1);
+        return hasSeenArticle || !options.dropLabels().isEmpty() ? trained : trained.requiringDropLabel();
     }
 
     /**

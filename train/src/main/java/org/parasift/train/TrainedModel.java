@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
@@ -85,6 +86,15 @@ record TrainedModel(
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.putAll(TrainingManifest.ofChoice(tried));
         return new TrainedModel(split, evaluation, predictions, model.withManifest(manifest), warnings);
+    }
+
+    /** Returns a copy whose model removes its label {@code spam} only if the user names it. */
+    TrainedModel requiringDropLabel() {
+        if (model.dropLabels().isEmpty()) {
+            return this;
+        }
+        Model marked = model.withManifest(DropLabelRequirement.addedTo(model.manifest()));
+        return new TrainedModel(split, evaluation, predictions, marked, warnings);
     }
 
     /** Returns a copy whose evaluation also scores what cleaning removes. */

@@ -23,6 +23,7 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
@@ -118,6 +119,7 @@ public final class ModelOption {
 
     private final List<String> templateWarnings = new ArrayList<>();
     private SiteTemplates templates = SiteTemplates.NONE;
+    private Optional<String> cleaningRefusal = Optional.empty();
 
     /** Selects the built-in model unless the user names another. */
     public ModelOption() {}
@@ -247,7 +249,23 @@ public final class ModelOption {
         read = anyTopic ? read.anySubject() : read;
         read = mostProbable ? read.withLabelThresholds(List.of()) : read;
         read = namesLabelOfData && FineTuner.supports(read) ? read : withDropLabels(read);
+        cleaningRefusal = DropLabelRequirement.refusal(read.manifest(), read.labels(), "pass --drop-label spam")
+                .map(message -> shown() + ": " + message);
         return withTemplates(withDropThreshold(read), console);
+    }
+
+    /**
+     * Reads the model so that an {@code ArticleCleaner} accepts it, to show or score its decisions. A command that writes
+     * cleaned text must check {@link #cleaningRefusal}.
+     */
+    public Model readForDecisions(Console console) throws IOException {
+        Model read = read(console);
+        return cleaningRefusal.isPresent() ? read.withDropLabels(read.dropLabels()) : read;
+    }
+
+    /** Says why the model may not clean, if so, once it has been read. */
+    public Optional<String> cleaningRefusal() {
+        return cleaningRefusal;
     }
 
     /** Makes reading leave {@code --drop-label} to {@link #forLabels} if the model is a news model. */

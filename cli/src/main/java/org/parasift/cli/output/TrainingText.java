@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
@@ -166,7 +167,8 @@ public final class TrainingText {
         if (result.corpus().plain()) {
             return "predict";
         }
-        return result.model().labels().contains(result.model().policy().dropLabel()) ? "clean" : "classify";
+        Model model = result.model();
+        return model.dropLabels().isEmpty() || DropLabelRequirement.isIn(model.manifest()) ? "classify" : "clean";
     }
 
     /** Returns the line that suggests how to use the model of a run. */

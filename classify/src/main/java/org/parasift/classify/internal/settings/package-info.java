@@ -1,4 +1,7 @@
-/** The hand-set numbers that a model stores for its passes. {@code PassSetting} lists them, and {@code PassSettings} holds their values. */
+/**
+ * The settings that a model stores. {@code PassSetting} lists the hand-set numbers of its passes, {@code PassSettings} holds
+ * their values, and {@code DropLabelRequirement} says whether it may clean.
+ */
 @NullMarked
 package org.parasift.classify.internal.settings;
 

@@ -140,7 +140,7 @@ public final class ExplainCommand extends BaseCommand {
 
     private Function<Document.Text, String> paragraphExplainer() throws IOException {
         check(labels.isEmpty(), "--label requires a model from train --multi-label");
-        Model read = model.read(console);
+        Model read = model.readForDecisions(console);
         EncoderMessages.stateLimit(console, read.recipe());
         MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
