@@ -90,6 +90,21 @@ public final class Documents implements Iterator<Document>, Closeable {
      */
     public static Documents open(List<String> names, ReadOptions options, InputStream standardInput)
             throws IOException {
+        return list(names, options, name -> InputFiles.open(name, standardInput));
+    }
+
+    /**
+     * Lists local inputs, of which the command line may already have opened a pipe. Not public API.
+     *
+     * @param names files, folders and {@value #STANDARD_INPUT}
+     * @param options column names, limits and format overrides
+     * @param files opens each file
+     * @return the records; the caller must close them
+     * @throws IOException if a folder cannot be listed
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    public static Documents list(List<String> names, ReadOptions options, Opener files) throws IOException {
         List<FolderFiles.Entry> sources = new ArrayList<>();
         Notices notices = new Notices();
         for (String name : names) {
@@ -99,7 +114,7 @@ public final class Documents implements Iterator<Document>, Closeable {
                 sources.add(new FolderFiles.Entry(name, ""));
             }
         }
-        return new Documents(sources, options, name -> InputFiles.open(name, standardInput), notices);
+        return new Documents(sources, options, files, notices);
     }
 
     /**

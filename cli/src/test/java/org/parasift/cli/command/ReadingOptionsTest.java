@@ -56,7 +56,7 @@ class ReadingOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"classify -m MODEL", "clean -m MODEL", "explain -m MODEL"})
+    @ValueSource(strings = {"classify -m MODEL", "clean -m MODEL --to text", "explain -m MODEL"})
     void otherRowsThatAreNoneFailOrEndTheRun(String verb) {
         Run counted = run(verb, "");
         assertThat(counted.code()).isEqualTo(1);

@@ -42,7 +42,7 @@ class UncheckedTopicsTest {
 
     @Test
     void nothingIsReportedWithoutTheFilter() {
-        Run run = Run.in(root, INPUT, "clean", "-", "--any-topic").succeeded();
+        Run run = Run.in(root, INPUT, "clean", "-", "--any-topic", "--to=text").succeeded();
         assertThat(run.out()).contains(Samples.TALKS, GREEK);
         assertThat(run.err()).doesNotContain("not checked");
     }

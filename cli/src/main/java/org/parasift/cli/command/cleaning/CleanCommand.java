@@ -62,7 +62,7 @@ import picocli.CommandLine.Option;
                   parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
                   parasift clean downloads/ -o corpus.csv --results --mark-duplicates
                   parasift clean pages/ --markdown --out-dir clean/
-                  parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
+                  parasift clean articles.jsonl -o clean.jsonl --resume
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
 public final class CleanCommand extends ArticleCommand {
@@ -72,7 +72,7 @@ public final class CleanCommand extends ArticleCommand {
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
             preprocessor = MarkdownOption.NotAFormat.class,
-            description = "text, csv, tsv, jsonl or json (default: from the suffix of -o, otherwise text).")
+            description = "text, csv, tsv, jsonl or json (default: from the suffix of -o; otherwise like the input).")
     private OutputFormat to = OutputFormat.TEXT;
 
     @Mixin
@@ -180,7 +180,12 @@ public final class CleanCommand extends ArticleCommand {
         if (folder == null) {
             folder = output.takeFolder().orElse(null);
         }
-        to = output.format(to, List.of(OutputFormat.values()));
+        Optional<OutputFormat> named = output.namedFormat(to, List.of(OutputFormat.values()));
+        if (named.isPresent()) {
+            to = named.get();
+        } else if (folder == null) {
+            to = DefaultFormat.ofClean(spec, input.ownFormats(console));
+        }
         check(!results || to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
         check(!"-".equals(rejectsName), "--rejects requires a file or folder");
         rejects = rejectsName == null ? null : new Rejects(spec, rejectsName);
@@ -339,10 +344,6 @@ public final class CleanCommand extends ArticleCommand {
         scanColumns(readings, records);
         DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
         exitCode = sink.fill(run);
-        boolean formatChosen = spec.commandLine().getParseResult().hasMatchedOption("--to");
-        if (own == null && !formatChosen && sink.hasReadTable()) {
-            console.complain("the table was written as plain text; to keep its rows and columns, use --to csv");
-        }
         finished(run);
     }
 

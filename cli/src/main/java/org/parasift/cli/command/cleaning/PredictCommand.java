@@ -3,6 +3,7 @@ package org.parasift.cli.command.cleaning;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ModelOption;
@@ -71,7 +72,7 @@ public final class PredictCommand extends BaseCommand {
             names = "--to",
             paramLabel = "ROW-FORMAT", // not FORMAT: completion looks up values by this name
             description = "csv, tsv, jsonl, json, or labels: one line per row (default: from the suffix of -o,"
-                    + " otherwise csv).")
+                    + " otherwise the format of a table or of JSON, and csv for other input).")
     private PredictedRows.Form to = PredictedRows.Form.CSV;
 
     @Option(names = "--all-probabilities", description = "Also write the probability of every label.")
@@ -96,6 +97,9 @@ public final class PredictCommand extends BaseCommand {
     /** A text with more characters is probably an article, even without line breaks. */
     private static final int LONGEST_PARAGRAPH = 1000;
 
+    private static final List<PredictedRows.Form> FORMATS_BY_SUFFIX =
+            List.of(PredictedRows.Form.CSV, PredictedRows.Form.TSV, PredictedRows.Form.JSONL, PredictedRows.Form.JSON);
+
     private final Notices notices = new Notices();
 
     /** The number of rows that were classified without an article around them. Plain text has no columns to name one. */
@@ -116,7 +120,7 @@ public final class PredictCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
-        to = output.format(to, List.of(PredictedRows.Form.TSV, PredictedRows.Form.JSONL, PredictedRows.Form.JSON));
+        Optional<PredictedRows.Form> named = output.namedFormat(to, FORMATS_BY_SUFFIX);
         check(!resume || output.toFile(), "--resume requires -o FILE");
         check(
                 !allProbabilities || to != PredictedRows.Form.LABELS,
@@ -136,6 +140,7 @@ public final class PredictCommand extends BaseCommand {
         if (predictor.usesContext()) {
             input.readContext();
         }
+        to = named.isPresent() ? named.get() : DefaultFormat.ofPredict(input.ownFormats(console));
         PredictedRows.Options options = new PredictedRows.Options(
                 to, predictor.labels(), predictor.isMultiLabel(), separator, allProbabilities, csvSafe);
         Supplier<String> settings = () -> String.join(

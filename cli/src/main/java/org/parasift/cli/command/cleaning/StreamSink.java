@@ -7,7 +7,6 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
-import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
@@ -24,7 +23,6 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     private final @Nullable RecordOutput spans;
     private final JoinedTexts joined;
     private final JsonArray array;
-    private boolean readTable;
 
     /**
      * Creates a sink.
@@ -57,23 +55,12 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
         return exitCode;
     }
 
-    /** Returns whether any written article came from a table. */
-    boolean hasReadTable() {
-        return readTable;
-    }
-
     @Override
     public void write(Document document, CleanedRecord cleaned) throws IOException {
         Entry entry = cleaned.entry().get();
         joined.expect(document);
         emit(spans == null && format == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
         cleaning.tally().add(document, cleaned);
-        readTable |=
-                document instanceof Document.Text text && isTable(text.origin().format());
-    }
-
-    private static boolean isTable(Format input) {
-        return input == Format.CSV || input == Format.TSV || input == Format.XLSX || input == Format.PARQUET;
     }
 
     @Override

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.cli.internal.columns.InputColumns;
+import org.parasift.cli.internal.run.InputPreview;
 import org.parasift.cli.output.Console;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
+import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
+import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.LineBatches;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -55,6 +58,8 @@ public final class InputOptions extends ArticleOptions {
     private boolean interactive;
     private boolean markdown;
     private transient List<String> outputs = List.of();
+
+    private final transient InputPreview preview = new InputPreview();
 
     /** Null if the columns are selected by name alone. */
     private transient @Nullable InputColumns columns;
@@ -118,7 +123,12 @@ public final class InputOptions extends ArticleOptions {
 
     /** Returns standard input from its first byte. */
     public InputStream standardInput(Console console) {
-        return console.in();
+        return preview.pipe(Documents.STANDARD_INPUT).orElse(console.in());
+    }
+
+    /** Returns the output formats that keep the form of the inputs, each with an input that has it. Waits for a pipe. */
+    public Map<OutputFormat, String> ownFormats(Console console) throws IOException {
+        return preview.formats(names(), readOptions(), console.in());
     }
 
     /** Identifies the columns that were selected for an input after {@link #text} had described the run. */
@@ -170,7 +180,11 @@ public final class InputOptions extends ArticleOptions {
 
     /** Opens the inputs with another stream as standard input. */
     public Documents open(InputStream standardInput) throws IOException {
-        return Documents.open(names(), readOptions(), standardInput)
+        Documents.Opener files = name ->
+                name.equals(Documents.STANDARD_INPUT) || preview.pipe(name).isEmpty()
+                        ? InputFiles.open(name, standardInput)
+                        : preview.pipe(name).get();
+        return Documents.list(names(), readOptions(), files)
                 .selectingColumns(columns == null ? ColumnSelector.UNCHECKED : columns);
     }
 

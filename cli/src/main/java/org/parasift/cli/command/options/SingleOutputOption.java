@@ -63,11 +63,15 @@ public final class SingleOutputOption {
 
     /** Returns the format that the output name selects, unless {@code --to} was given. */
     public <F extends Enum<F>> F format(F chosen, List<F> bySuffix) {
+        return namedFormat(chosen, bySuffix).orElse(chosen);
+    }
+
+    /** Returns the format of {@code --to}, or else that of the output name, or empty if the user has named none. */
+    public <F extends Enum<F>> Optional<F> namedFormat(F chosen, List<F> bySuffix) {
         CommandSpec command = Objects.requireNonNull(verb);
         return command.commandLine().getParseResult().hasMatchedOption("--to")
-                ? chosen
-                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|ODS|PARQUET"))
-                        .orElse(chosen);
+                ? Optional.of(chosen)
+                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|ODS|PARQUET"));
     }
 
     /**

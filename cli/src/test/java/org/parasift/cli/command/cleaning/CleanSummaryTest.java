@@ -22,7 +22,6 @@ import org.parasift.cli.testing.Samples;
 
 /** What {@code clean} says when it ends, and that its report opens with the same words. */
 class CleanSummaryTest {
-    private static final String NOTICE = "to keep its rows and columns, use --to csv";
 
     @TempDir
     Path root;
@@ -183,26 +182,6 @@ class CleanSummaryTest {
         Run resumed = clean(input, "--from=jsonl", "-o", second, "--resume", "--report", report());
         assertThat(resumed.err()).contains("20 articles off-topic").doesNotContain("exclud");
         assertThat(summary(resumed)).isEqualTo(summary(clean(input))).isEqualTo(reportSummary());
-    }
-
-    @Test
-    void aTableThatBecomesPlainTextByDefaultGetsOneNotice() {
-        Run run = clean(Samples.csv());
-        assertThat(run.err()).containsOnlyOnce(NOTICE);
-        assertThat(run.out()).isEqualTo(clean(Samples.csv(), "--to=text").out());
-        assertThat(clean("id\ttext\na\tThe talks go on.\n", "--from=tsv").err()).contains(NOTICE);
-    }
-
-    @Test
-    void aChosenFormatAndOtherInputsGetNoNotice() {
-        assertThat(List.of(
-                        clean(Samples.csv(), "--to=text"),
-                        clean(Samples.csv(), "--to=csv"),
-                        clean(Samples.csv(), "-o", root.resolve("out.txt")),
-                        clean(Samples.csv(), "--out-dir", root.resolve("out")),
-                        clean(Samples.jsonl()),
-                        clean(TALKS)))
-                .noneMatch(run -> run.err().contains(NOTICE));
     }
 
     private Run clean(String input, Object... options) {

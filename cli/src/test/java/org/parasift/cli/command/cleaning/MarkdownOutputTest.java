@@ -80,14 +80,15 @@ class MarkdownOutputTest {
     @Test
     void aBracketThatIsNoTagStaysTextAndKeepsTheStructure() throws IOException {
         String input = record(STORY.replace("on Monday", "<press@un.example> on Monday"));
-        assertThat(clean("in.jsonl", input, "--markdown").out())
+        assertThat(clean("in.jsonl", input, "--markdown", "--to=text").out())
                 .isEqualTo(MARKDOWN.replace("on Monday", "\\<press@un.example> on Monday"));
     }
 
     @Test
     void textThatLooksLikeMarkdownDoesNotTurnOffEscaping() throws IOException {
         String input = record("GENEVA<p>" + FIRST.formatted("[a](/b) &lt;img src=x&gt;") + "</p>");
-        assertThat(clean("in.jsonl", input, "--markdown", "--keep", "ceasefire").out())
+        assertThat(clean("in.jsonl", input, "--markdown", "--to=text", "--keep", "ceasefire")
+                        .out())
                 .contains("\\[a\\](/b) \\<img src=x>");
     }
 
@@ -103,7 +104,8 @@ class MarkdownOutputTest {
 
     @Test
     void aBlankLineSeparatesPages() throws IOException {
-        assertThat(clean("in.jsonl", record(PAGE).repeat(2), "--markdown").out())
+        assertThat(clean("in.jsonl", record(PAGE).repeat(2), "--markdown", "--to=text")
+                        .out())
                 .isEqualTo(MARKDOWN + "\n" + MARKDOWN);
     }
 

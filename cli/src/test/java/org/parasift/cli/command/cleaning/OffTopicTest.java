@@ -178,7 +178,7 @@ class OffTopicTest {
         """)
     void listedIdsMayBeQuoted(String id, String line) throws IOException {
         Path ids = Files.writeString(root.resolve("ids.txt"), line + "\r\n");
-        Run run = clean(Samples.line(id.replace("\"", "\\\""), FOOTBALL), "--keep-ids", ids);
+        Run run = clean(Samples.line(id.replace("\"", "\\\""), FOOTBALL), "--to=text", "--keep-ids", ids);
         assertThat(run.out()).isEqualTo(FOOTBALL + "\n");
         assertThat(run.err()).doesNotContain("matched no record");
     }
@@ -190,15 +190,21 @@ class OffTopicTest {
                 .lines()[1]
                 .replaceFirst(".*\"id\": \"([^\"]*)\".*", "$1");
         Path ids = Files.writeString(root.resolve("ids.txt"), id);
-        assertThat(Run.in(root, "", "clean", in, "--keep-ids", ids).out()).isEqualTo(TALKS + "\n" + FOOTBALL + "\n");
+        assertThat(Run.in(root, "", "clean", in, "--to=text", "--keep-ids", ids).out())
+                .isEqualTo(TALKS + "\n" + FOOTBALL + "\n");
     }
 
     @Test
     void aPhraseInTheTextOrTitleRescuesTheArticle() {
         String table = "id,title,text\n" + Samples.row("b", FOOTBALL);
-        assertThat(clean(table, "--keep-articles-with", "CUP FINAL").out()).isEqualTo(FOOTBALL + "\n");
-        assertThat(clean(table, "--keep-articles-with", "news").out()).isEqualTo(FOOTBALL + "\n");
-        assertThat(clean(table, "--keep-articles-with", "goal").succeeded().out())
+        assertThat(clean(table, "--to=text", "--keep-articles-with", "CUP FINAL")
+                        .out())
+                .isEqualTo(FOOTBALL + "\n");
+        assertThat(clean(table, "--to=text", "--keep-articles-with", "news").out())
+                .isEqualTo(FOOTBALL + "\n");
+        assertThat(clean(table, "--to=text", "--keep-articles-with", "goal")
+                        .succeeded()
+                        .out())
                 .isEmpty();
         assertThat(clean(table, "--keep-articles-with", "!").code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(Run.in(root, table, "classify", "-", "--to", "labels", "--keep-articles-with", "coach")

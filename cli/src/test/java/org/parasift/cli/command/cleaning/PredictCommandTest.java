@@ -136,7 +136,11 @@ class PredictCommandTest {
         Run labels = predict(input, "--from", "jsonl", "--to", "labels");
         assertThat(labels.code()).isEqualTo(1);
         assertThat(labels.out().lines()).isEqualTo(expected);
-        assertThat(predict(input, "--from", "jsonl").out().lines().skip(1).map(line -> line.split(",", -1)[1]))
+        assertThat(predict(input, "--to", "csv", "--from", "jsonl")
+                        .out()
+                        .lines()
+                        .skip(1)
+                        .map(line -> line.split(",", -1)[1]))
                 .isEqualTo(expected);
         JsonNode array = new ObjectMapper()
                 .readTree(predict(input, "--from", "jsonl", "--to", "json").out());
@@ -177,7 +181,7 @@ class PredictCommandTest {
     @Test
     void aRecordWithoutATextKeepsItsFields() {
         String input = "{\"id\":1,\"url\":\"u1\",\"text\":\"a goal\"}\n{\"id\":2,\"url\":\"u2\"}\n";
-        assertThat(predict(input, "--from", "jsonl").out()).endsWith("\n2,u2,,ERROR,\n");
+        assertThat(predict(input, "--to", "csv").out()).endsWith("\n2,u2,,ERROR,\n");
         assertThat(predict(input, "--to", "jsonl").out()).contains("{\"id\":2,\"url\":\"u2\",\"parasift\":");
     }
 

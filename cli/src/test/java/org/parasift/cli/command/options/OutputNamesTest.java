@@ -33,7 +33,7 @@ class OutputNamesTest {
         "clean, OUT.CSV.ZST, csv, 28b52ffd",
         "clean, out.json.xz, json, fd377a58",
         "clean, out.ndjson, jsonl, 7b",
-        "clean, out.gz, text, 1f8b",
+        "clean, out.gz, csv, 1f8b",
         "classify, out.jsonl.zst, jsonl, 28b52ffd",
         "classify, out.tsv, tsv, 61727469636c6509"
     })

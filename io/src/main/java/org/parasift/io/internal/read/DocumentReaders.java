@@ -57,10 +57,7 @@ public final class DocumentReaders {
         String name = source.name();
         Partition partition = Partition.of(name, source.folder());
         InputStream content = Decompression.open(raw, name, options.largestRatio());
-        LookAhead in = new LookAhead(
-                content,
-                FormatDetector.HEAD,
-                head -> options.format().isPresent() || FormatDetector.isDecided(head, options));
+        LookAhead in = lookAhead(content, options);
         Format format = FormatDetector.detect(in.head(), name, options);
 
         EncodedInput encoding = EncodedInput.open(new ByteArrayInputStream(in.head()), options.encoding());
@@ -87,5 +84,13 @@ public final class DocumentReaders {
                 records.apply(DataReaders.openBinary(in, how, options.largestRatio(), partition.columns()));
             case WARC -> new WarcDocuments(in, name, options);
         };
+    }
+
+    /** Reads as much of the decompressed content as is needed to detect its format. */
+    static LookAhead lookAhead(InputStream content, ReadOptions options) {
+        return new LookAhead(
+                content,
+                FormatDetector.HEAD,
+                head -> options.format().isPresent() || FormatDetector.isDecided(head, options));
     }
 }

@@ -138,7 +138,7 @@ final class FormatDetector {
     }
 
     /** Decodes the first characters well enough to search for ASCII. */
-    private static String start(byte[] head) {
+    static String start(byte[] head) {
         boolean little = EncodedInput.begins(head, 0xFF, 0xFE) || (head.length > 1 && head[0] != 0 && head[1] == 0);
         boolean big = EncodedInput.begins(head, 0xFE, 0xFF) || (head.length > 1 && head[0] == 0 && head[1] != 0);
         Charset set =
