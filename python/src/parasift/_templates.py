@@ -12,7 +12,7 @@ Decision = Literal["drop", "keep", "auto"]
 Match = Literal["words", "names", "prefix"]
 
 # The file has an extra apostrophe before any text that a spreadsheet would evaluate as a formula.
-_FORMULA_ESCAPE = re.compile("^'(?='*[-=+@\t\r\n\uff1d\uff0b\uff0d\uff20])")
+_FORMULA_ESCAPE = re.compile("^'(?='*[\x00- ]*[-=+@\uff1d\uff0b\uff0d\uff20])")
 
 
 class Template(NamedTuple):

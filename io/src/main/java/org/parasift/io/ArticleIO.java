@@ -168,8 +168,7 @@ public final class ArticleIO {
     public static void writePredictions(
             Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
         boolean hasExport = TitledPredictions.isTable(format) && documents.hasExportAhead();
-        TitledPredictions records =
-                new TitledPredictions(new PredictionRecords(format, false, false, false), hasExport);
+        TitledPredictions records = new TitledPredictions(new PredictionRecords(format, false, false), hasExport);
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
         out.append(records.header(PredictionUnit.PARAGRAPH));
         while (documents.hasNext()) {

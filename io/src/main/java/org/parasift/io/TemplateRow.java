@@ -22,9 +22,6 @@ final class TemplateRow {
     static final List<String> COLUMNS = List.of(
             "site", "line", "articles", "site_articles", "fraction", "decision", "match", "probability", "min_score");
 
-    /** Matches the start of a formula. Leading apostrophes are included, so that adding one more is reversible. */
-    private static final Pattern FORMULA = Pattern.compile("'*+[-=+@\t\r\n＝＋－＠]");
-
     /** Allows the {@code .0} that pandas adds to a column with blank cells. */
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}(?:[.,]0)?");
 
@@ -43,8 +40,8 @@ final class TemplateRow {
     /** Returns a template's cells, in the order of {@link #COLUMNS}. */
     static Object[] format(Template template) {
         return new Object[] {
-            escape(template.site()),
-            escape(template.line()),
+            withoutNul(template.site()),
+            withoutNul(template.line()),
             template.articles(),
             template.siteArticles(),
             decimal(Math.round(template.fraction() * 1000) / 1000.0),
@@ -55,9 +52,9 @@ final class TemplateRow {
         };
     }
 
-    private static String escape(String text) {
-        String readable = text.replace('\0', ' '); // a table with NUL is refused as binary
-        return FORMULA.matcher(readable).lookingAt() ? "'" + readable : readable;
+    /** A table with NUL is refused as binary. */
+    private static String withoutNul(String text) {
+        return text.replace('\0', ' ');
     }
 
     private static String decimal(double value) {
@@ -74,8 +71,8 @@ final class TemplateRow {
             throw invalid("articles", "at most site_articles, which is " + siteArticles);
         }
         Template template = new Template(
-                text("site"),
-                text("line"),
+                cell("site"),
+                cell("line"),
                 match,
                 action,
                 siteArticles == 0 ? 0 : articles,
@@ -94,11 +91,11 @@ final class TemplateRow {
         if (template.action() == Action.AUTO) {
             return doubts;
         }
-        if (DamagedText.isGarbled(template.line()) || DamagedText.isGarbled(text("site"))) {
+        if (DamagedText.isGarbled(template.line()) || DamagedText.isGarbled(cell("site"))) {
             doubts.add(
                     "looks like UTF-8 that was opened in another encoding, and matches only text with the same damage"
                             + " (open the original file as UTF-8)");
-        } else if (DamagedText.hasLostLetters(template.line()) || DamagedText.hasLostLetters(text("site"))) {
+        } else if (DamagedText.hasLostLetters(template.line()) || DamagedText.hasLostLetters(cell("site"))) {
             doubts.add("seems to have '?' in place of letters, and matches only text with the same damage"
                     + " (save the original file as CSV UTF-8)");
         }
@@ -113,11 +110,6 @@ final class TemplateRow {
             throw new MalformedDataException(
                     lineNumber, message.replace("'" + template.line() + "'", quote(template.line())));
         }
-    }
-
-    private String text(String column) {
-        String text = cell(column);
-        return text.startsWith("'") && FORMULA.matcher(text).lookingAt() ? text.substring(1) : text;
     }
 
     private <E extends Enum<E>> E choice(String column, E[] choices, String expected) {

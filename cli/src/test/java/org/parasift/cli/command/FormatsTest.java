@@ -268,13 +268,12 @@ class FormatsTest {
     }
 
     @Test
-    void spreadsheetsRunNothingOnRequest() throws IOException {
+    void spreadsheetsRunNothing() throws IOException {
         Path file = Files.writeString(folder.resolve("s.txt"), "=1+1\n" + PROSE + "\n@x\n-y\n+z\n");
-        Run run = Run.linear(root, "", "classify", "--csv-safe", file);
+        Run run = Run.linear(root, "", "classify", file);
         assertThat(run.out())
                 .contains(",'=1+1,\n", ",'@x,\n", ",'-y,\n", ",'+z,\n")
                 .contains("," + PROSE + ",\n");
-        assertThat(Run.linear(root, "", "classify", file).out()).contains(",=1+1,\n");
     }
 
     @Test

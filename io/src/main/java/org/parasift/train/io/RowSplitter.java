@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
  * Splits rows into values. Commons CSV ({@link StrictCsv}) parses well-formed rows. {@link #recover} handles the rest: stray
@@ -393,8 +394,8 @@ final class RowSplitter {
         return lines ? cells != columns || columns < 2 : tabs || doubled || (commas && commasQuoted);
     }
 
-    /** Decodes and unescapes a value; {@code offset} is the file position of the buffer, for error messages. */
-    String value(byte[] bytes, int index, TextDecoder decoder, long offset) {
+    /** Decodes and unquotes a cell; {@code offset} is the file position of the buffer, for error messages. */
+    String cell(byte[] bytes, int index, TextDecoder decoder, long offset) {
         if (parsed != null) {
             byte[] unescaped = parsed.get(index).getBytes(StandardCharsets.ISO_8859_1);
             try {
@@ -412,8 +413,13 @@ final class RowSplitter {
         return backslash ? ESCAPE.matcher(value).replaceAll("$1$2") : value.replace("\"\"", "\"");
     }
 
-    /** Returns a value without failing on malformed bytes or counting them. */
+    /** Returns a cell without failing on malformed bytes or counting them. */
+    String cell(byte[] bytes, int index) {
+        return cell(bytes, index, new TextDecoder(true, true), 0);
+    }
+
+    /** Returns the value of such a {@link #cell(byte[], int) cell}. */
     String text(byte[] bytes, int index) {
-        return value(bytes, index, new TextDecoder(true, true), 0);
+        return FormulaEscape.unescape(cell(bytes, index));
     }
 }

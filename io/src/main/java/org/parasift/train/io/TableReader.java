@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.train.io.RowSampler.Entry;
 import org.parasift.train.io.RowSplitter.Quotes;
 
@@ -78,6 +79,11 @@ public final class TableReader extends DataReader {
         String separator = new String(new byte[] {(byte) header.separator()}, Charsets.WINDOWS_1252);
         this.layout = new TableRow.Header(
                 header.names(),
+                header.firstRow().isPresent()
+                        ? List.of()
+                        : IntStream.range(0, width)
+                                .mapToObj(i -> row.cell(window.bytes(), i))
+                                .toList(),
                 columns.text(),
                 header.separator() == 0 ? ',' : separator.charAt(0),
                 header.firstRow()
@@ -268,9 +274,11 @@ public final class TableReader extends DataReader {
             shift = 1; // R names its rows, but not the column with their names
             width++;
             List<String> names = new ArrayList<>(layout.names());
+            List<String> written = new ArrayList<>(layout.written());
             names.add(0, "");
+            written.add(0, "");
             layout = new TableRow.Header(
-                    names, layout.text() + 1, layout.separator(), layout.lineEnd(), layout.byteOrderMark());
+                    names, written, layout.text() + 1, layout.separator(), layout.lineEnd(), layout.byteOrderMark());
         }
         String model = header.firstRow().isPresent() ? "the other rows" : "the header";
         return count == width ? "" : count + " columns (expected " + width + ", as in " + model + ")";
@@ -283,10 +291,10 @@ public final class TableReader extends DataReader {
     /** Consumes an oversized row. Its place in a table is kept by the given number of leading values. */
     private Entry oversized(long begin, int whole) {
         List<String> cells = IntStream.range(0, width)
-                .mapToObj(i -> i < whole ? row.text(window.bytes(), i) : "")
+                .mapToObj(i -> i < whole ? row.cell(window.bytes(), i) : "")
                 .toList();
         // The row has no source, so the skipped bytes, which may be the header, are restored with the next one.
-        TableRow leading = new TableRow(layout, cells, List.of(), "");
+        TableRow leading = TableRow.ofWritten(layout, cells, "");
         DataRecord record = parse(begin, RecordOptions.tooLarge(options.largest()), whole);
         window.pass(row.next());
         return new Entry(record, Optional.of(leading));
@@ -334,7 +342,7 @@ public final class TableReader extends DataReader {
         TextDecoder tolerant = new TextDecoder(options.encoding().isEmpty(), true);
         List<String> cells = new ArrayList<>();
         for (int i = 0; i < (valid ? width : row.count()); i++) {
-            cells.add(i < row.count() ? row.value(window.bytes(), i, tolerant, 0) : "");
+            cells.add(i < row.count() ? row.cell(window.bytes(), i, tolerant, 0) : "");
         }
         if (valid && !options.lenient() && tolerant.replaced() > 0) {
             notices.add("malformed bytes outside the text column, replaced with U+FFFD", place(begin));
@@ -344,7 +352,7 @@ public final class TableReader extends DataReader {
             String text = new String(source.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
             source = new String(text.getBytes(charset()), StandardCharsets.ISO_8859_1);
         }
-        return new TableRow(layout.withText(textColumn + shift), cells, List.of(), source);
+        return TableRow.ofWritten(layout.withText(textColumn + shift), cells, source);
     }
 
     /** Returns the named columns of a row. */
@@ -370,7 +378,7 @@ public final class TableReader extends DataReader {
     }
 
     private String value(int index, long begin) {
-        String value = row.value(window.bytes(), index, decoder, window.offset(0));
+        String value = FormulaEscape.unescape(row.cell(window.bytes(), index, decoder, window.offset(0)));
         if (decoder.guessed()) {
             notices.add(TextDecoder.GUESSED, place(begin));
         }

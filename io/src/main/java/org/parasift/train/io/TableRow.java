@@ -11,50 +11,68 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
  * All columns of an input row, so that writers can pass them through.
  *
  * @param header the table's header
  * @param cells the values; a malformed row may have more or fewer than the header
+ * @param written the cells as they are in a CSV or TSV file, with any {@linkplain FormulaEscape escape}; empty for other input
  * @param literals the values as JSON if the input has types; otherwise empty
  * @param source the bytes of the row and of everything since the previous row, as ISO 8859-1; empty if unavailable
  * @param position the index of the row in its file if rows are grouped into articles; otherwise -1
  */
-public record TableRow(Header header, List<String> cells, List<String> literals, String source, long position) {
+public record TableRow(
+        Header header, List<String> cells, List<String> written, List<String> literals, String source, long position) {
     /** Copies the values. */
     public TableRow {
         cells = List.copyOf(cells);
+        written = List.copyOf(written);
         literals = List.copyOf(literals);
     }
 
     TableRow(Header header, List<String> cells, List<String> literals, String source) {
-        this(header, cells, literals, source, -1);
+        this(header, cells, List.of(), literals, source, -1);
+    }
+
+    /** Creates a row from the cells of a CSV or TSV file. */
+    static TableRow ofWritten(Header header, List<String> written, String source) {
+        return new TableRow(
+                header, written.stream().map(FormulaEscape::unescape).toList(), written, List.of(), source, -1);
     }
 
     /** Returns a copy with another {@link #source()}. */
     public TableRow withSource(String bytes) {
-        return new TableRow(header, cells, literals, bytes, position);
+        return new TableRow(header, cells, written, literals, bytes, position);
     }
 
     /** Returns a copy with another {@link #position()}. */
     public TableRow at(long index) {
-        return new TableRow(header, cells, literals, source, index);
+        return new TableRow(header, cells, written, literals, source, index);
     }
 
     /**
      * The columns and dialect of a table.
      *
-     * @param names the column names as written; all are empty if the table has no header
+     * @param names the column names; all are empty if the table has no header
+     * @param written the names as they are in a CSV or TSV file; empty for other input
      * @param text the index of the text column
      * @param separator the character between values
      * @param lineEnd the line terminator
      * @param byteOrderMark the byte order mark, or an empty string
      */
-    public record Header(List<String> names, int text, char separator, String lineEnd, String byteOrderMark) {
+    public record Header(
+            List<String> names, List<String> written, int text, char separator, String lineEnd, String byteOrderMark) {
         /** Copies the names. */
         public Header {
             names = List.copyOf(names);
+            written = List.copyOf(written);
+        }
+
+        /** Creates a header that is not copied from a CSV or TSV file. */
+        public Header(List<String> names, int text, char separator, String lineEnd, String byteOrderMark) {
+            this(names, List.of(), text, separator, lineEnd, byteOrderMark);
         }
 
         /** {@return whether the table has no header row} */
@@ -73,7 +91,7 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
 
         /** Returns the header of a row that has its text in this column. */
         Header withText(int column) {
-            return column == text ? this : new Header(names, column, separator, lineEnd, byteOrderMark);
+            return column == text ? this : new Header(names, written, column, separator, lineEnd, byteOrderMark);
         }
 
         /** Makes the names unique as pandas does: {@code Unnamed: 0} for a blank and {@code url.1} for a repeat. */

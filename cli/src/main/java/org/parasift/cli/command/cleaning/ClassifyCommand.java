@@ -61,7 +61,7 @@ public final class ClassifyCommand extends ArticleCommand {
 
     @Option(
             names = "--csv-safe",
-            description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
+            description = "Also escape formulas in the cells that --rejects copies from a CSV or TSV file.")
     private boolean csvSafe;
 
     @Option(
@@ -106,8 +106,7 @@ public final class ClassifyCommand extends ArticleCommand {
     private void classify(@Nullable OutputFiles files, boolean hasExport) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
         boolean coloured = files == null && console.isColoured();
-        TitledPredictions records =
-                new TitledPredictions(new PredictionRecords(to, hasPhrases(), csvSafe, coloured), hasExport);
+        TitledPredictions records = new TitledPredictions(new PredictionRecords(to, hasPhrases(), coloured), hasExport);
         if (files == null || files.records() == 0) {
             out.write(records.header(unit()));
         }

@@ -20,9 +20,9 @@ final class TokenRecords {
     private final OutputFormat format;
     private final TableLines table;
 
-    TokenRecords(OutputFormat format, boolean csvSafe) {
+    TokenRecords(OutputFormat format) {
         this.format = format;
-        this.table = new TableLines(format == OutputFormat.TSV ? '\t' : ',', csvSafe);
+        this.table = new TableLines(format == OutputFormat.TSV ? '\t' : ',');
     }
 
     /** Returns the header line, or an empty string if the format has none. */

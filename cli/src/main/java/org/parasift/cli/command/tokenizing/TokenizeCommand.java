@@ -50,9 +50,8 @@ public final class TokenizeCommand extends BaseCommand {
                     + " otherwise text).")
     private OutputFormat to = OutputFormat.TEXT;
 
-    @Option(
-            names = "--csv-safe",
-            description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
+    @Option(names = "--csv-safe", description = "Escape formulas in all cells, as tokenize always does.")
+    @SuppressWarnings("UnusedVariable") // every command that writes tables accepts it, but this one copies no cells
     private boolean csvSafe;
 
     @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
@@ -64,7 +63,7 @@ public final class TokenizeCommand extends BaseCommand {
         to = output.format(to, List.of(OutputFormat.values()));
         input.emptyRows = true;
         input.selectColumns(spec, console);
-        output.write(List.of(), resume, () -> "tokenize " + to + " " + input.text() + " " + csvSafe, this::tokenize);
+        output.write(List.of(), resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);
     }
 
     private void tokenize(@Nullable OutputFiles files) throws IOException {
@@ -72,7 +71,7 @@ public final class TokenizeCommand extends BaseCommand {
             console.writing(files);
         }
         RecordOutput out = files == null ? console.out() : files.out(0);
-        TokenRecords records = new TokenRecords(to, csvSafe);
+        TokenRecords records = new TokenRecords(to);
         JsonArray array = new JsonArray(to == OutputFormat.JSON, files != null && files.isContinued(0));
         if (files == null || files.records() == 0) {
             out.write(records.header());

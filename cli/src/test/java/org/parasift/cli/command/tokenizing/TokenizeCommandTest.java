@@ -51,10 +51,10 @@ class TokenizeCommandTest {
     }
 
     @Test
-    void tablesQuoteValuesAndEscapeFormulasOnRequest() {
+    void tablesQuoteValuesAndEscapeFormulas() {
         String table = "id,text\n=1+1,\"Of 3,000\"\n";
         String rows = "=1+1,0,0,2,WORD,of,Of\n=1+1,0,3,8,NUMBER,\"3,000\",\"3,000\"\n";
-        assertThat(tokenize(table, "-", "--to", "csv")).isEqualTo(HEADER + rows);
+        assertThat(tokenize(table, "-", "--to", "csv")).isEqualTo(HEADER + rows.replace("=", "'="));
         assertThat(tokenize(table, "-", "--to", "csv", "--csv-safe")).isEqualTo(HEADER + rows.replace("=", "'="));
     }
 

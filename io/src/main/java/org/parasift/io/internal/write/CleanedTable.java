@@ -15,11 +15,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.MalformedDataException;
@@ -27,7 +29,8 @@ import org.parasift.train.io.TableRow;
 
 /**
  * Formats records as the rows of one table, whose header comes from the first record. A table without a header
- * stays without one, unless it gets columns that have names. Not thread-safe.
+ * stays without one, unless it gets columns that have names. Cells that are copied from a CSV or TSV file stay as they
+ * are, and all others are {@linkplain FormulaEscape escaped}. Not thread-safe.
  */
 final class CleanedTable {
     private static final int MAX_COLUMNS = 10_000;
@@ -37,7 +40,9 @@ final class CleanedTable {
     /** The names of the result columns; empty if there are none. */
     private final List<String> resultNames;
 
+    /** Whether to escape formulas in copied cells too. */
     private final boolean safe;
+
     private TableRow.@Nullable Header header;
     private String headerLine = "";
     private List<String> keys = List.of();
@@ -178,12 +183,19 @@ final class CleanedTable {
         }
         own.forEach(expected::remove);
         names.addAll(expected);
-        header = new TableRow.Header(names, first.text(), first.separator(), first.lineEnd(), first.byteOrderMark());
+        List<String> written = IntStream.range(0, names.size())
+                .mapToObj(i -> i < first.written().size()
+                                && names.get(i).equals(first.names().get(i))
+                        ? first.written().get(i)
+                        : FormulaEscape.escape(names.get(i)))
+                .toList();
+        header = new TableRow.Header(
+                names, written, first.text(), first.separator(), first.lineEnd(), first.byteOrderMark());
         keys = header.keys();
         separator = tabs ? '\t' : fromTsv ? ',' : first.separator();
         numbered = first.isAbsent() && names.stream().allMatch(name -> name.matches("[0-9]+"));
         StringBuilder lines = new StringBuilder(first.byteOrderMark());
-        lines.append(numbered && resultNames.isEmpty() ? "" : format(names, resultNames));
+        lines.append(numbered && resultNames.isEmpty() ? "" : format(new ArrayList<>(written), resultNames));
         headerLine = lines.toString();
         earlyPlaceholders.forEach(row -> lines.append(row.get()));
         return lines.toString();
@@ -194,10 +206,10 @@ final class CleanedTable {
         return headerLine;
     }
 
-    /** Returns the header line without result columns or escapes. */
+    /** Returns the header line without result columns. */
     String plainHeader() {
         TableRow.Header target = Objects.requireNonNull(header);
-        return target.byteOrderMark() + (numbered ? "" : join(target.names()) + target.lineEnd());
+        return target.byteOrderMark() + (numbered ? "" : join(target.written()) + target.lineEnd());
     }
 
     /** Formats rows with their original values only. */
@@ -210,9 +222,24 @@ final class CleanedTable {
     String line(TableRow row, @Nullable String text, List<String> results, String where) {
         List<String> cells = cells(row, where);
         if (text != null) {
-            cells.set(textColumn(row), text);
+            cells.set(textColumn(row), textCell(row, text));
         }
         return format(cells, results);
+    }
+
+    /** Returns the cell for a row's new text. Cleaning makes no formula, and does not escape one that the input had. */
+    private static String textCell(TableRow row, String text) {
+        int column = row.header().text();
+        String original = cell(row, column);
+        if (text.equals(row.cell(column))) {
+            return original;
+        }
+        boolean startsAlike = FormulaEscape.isFormula(original) && text.regionMatches(0, original, 0, 2);
+        return startsAlike ? text : FormulaEscape.escape(text);
+    }
+
+    private static String cell(TableRow row, int column) {
+        return column < row.written().size() ? row.written().get(column) : FormulaEscape.escape(row.cell(column));
     }
 
     /** Formats a row unchanged, with one value for each result column. */
@@ -257,14 +284,15 @@ final class CleanedTable {
             return "";
         }
         List<String> cells = new ArrayList<>();
-        keys.forEach(key -> cells.add(fields.getOrDefault(key, "")));
+        keys.forEach(key -> cells.add(FormulaEscape.escape(fields.getOrDefault(key, ""))));
         return format(cells, results);
     }
 
     /** Returns the length of the result columns at the end of an article's line, including their separators. */
     int resultsLength(List<String> results) {
         return results.stream()
-                .mapToInt(cell -> 1 + quote(cell, separator).length())
+                .mapToInt(
+                        cell -> 1 + quote(FormulaEscape.escape(cell), separator).length())
                 .sum();
     }
 
@@ -276,23 +304,22 @@ final class CleanedTable {
             for (int i = 0; i < resultNames.size(); i++) {
                 int earlier = keys.indexOf(resultNames.get(i));
                 if (earlier < 0) {
-                    cells.add(end++, results.get(i));
+                    cells.add(end++, FormulaEscape.escape(results.get(i)));
                 } else {
-                    cells.set(earlier, results.get(i));
+                    cells.set(earlier, FormulaEscape.escape(results.get(i)));
                 }
             }
         }
         if (safe) {
-            cells.replaceAll(Csv::safeUnlessNumber);
+            cells.replaceAll(cell -> FormulaEscape.isFormula(cell) ? FormulaEscape.escape(cell) : cell);
         }
         return join(cells) + Objects.requireNonNull(header).lineEnd();
     }
 
     /** Returns the offset of the text cell in the line of a row that has this table's columns. */
     int textOffset(TableRow row) {
-        return row.cells().stream()
-                .limit(row.header().text())
-                .mapToInt(cell -> quote(cell, separator).length() + 1)
+        return IntStream.range(0, row.header().text())
+                .map(i -> quote(cell(row, i), separator).length() + 1)
                 .sum();
     }
 
@@ -311,23 +338,25 @@ final class CleanedTable {
         return named >= 0 && own.contains(keys.get(target.text())) ? named : target.text();
     }
 
-    /** Returns a row's values in the order of this table's columns. */
+    /** Returns a row's cells in the order of this table's columns. */
     private List<String> cells(TableRow row, String where) {
         TableRow.Header target = Objects.requireNonNull(header);
         if (row.header().selectors().equals(target.names())) {
-            return new ArrayList<>(row.cells());
+            return IntStream.range(0, row.cells().size())
+                    .mapToObj(i -> cell(row, i))
+                    .collect(Collectors.toCollection(ArrayList::new));
         }
         Map<String, String> values = new LinkedHashMap<>();
         List<String> own = row.header().keys();
         for (int i = 0; i < own.size(); i++) {
             if (i != row.header().text()) {
-                values.put(own.get(i), row.cell(i));
+                values.put(own.get(i), cell(row, i));
             }
         }
         List<String> cells = new ArrayList<>();
         int text = textColumn(row);
         for (String key : keys) {
-            String value = cells.size() == text ? row.cell(row.header().text()) : values.remove(key);
+            String value = cells.size() == text ? cell(row, row.header().text()) : values.remove(key);
             cells.add(value == null ? "" : value);
         }
         if (!values.isEmpty()) {

@@ -18,10 +18,9 @@ import org.parasift.train.io.JsonWriter;
  *
  * @param format the output format
  * @param reasons whether the column of reasons precedes that of titles, as it does with phrase rules
- * @param csvSafe whether to escape values that a spreadsheet would evaluate
  * @param coloured whether text output uses terminal colours
  */
-public record PredictionRecords(PredictionFormat format, boolean reasons, boolean csvSafe, boolean coloured) {
+public record PredictionRecords(PredictionFormat format, boolean reasons, boolean coloured) {
     /** Replaces the label or decision of a record that cannot be read. */
     public static final String ERROR = PredictionTable.ERROR;
 
@@ -69,7 +68,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
 
     /** Returns the formatter for CSV and TSV, with or without the column for titles. */
     PredictionTable table(boolean titles) {
-        return new PredictionTable(format, reasons, titles, csvSafe);
+        return new PredictionTable(format, reasons, titles);
     }
 
     private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {

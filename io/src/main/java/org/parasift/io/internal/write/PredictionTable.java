@@ -7,6 +7,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.write.PredictionUnit.Row;
 
 /**
@@ -14,9 +15,8 @@ import org.parasift.io.internal.write.PredictionUnit.Row;
  *
  * @param reasonFirst whether the reason precedes the title; otherwise it is the last column
  * @param titles whether there is a column for the title of the article
- * @param csvSafe whether to escape values that a spreadsheet would evaluate
  */
-record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean titles, boolean csvSafe) {
+record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean titles) {
     static final String ERROR = "ERROR";
 
     private static final List<String> COLUMNS =
@@ -29,26 +29,26 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
 
     String rows(Document.Text document, CleanedArticle result, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder();
-        String title = titles ? safe(title(document)) : "";
+        String title = titles ? title(document) : "";
         for (Row row : titles ? unit.rows(document, result) : unit.rowsWithHeadline(document, result)) {
             Verdict verdict = row.verdict();
             List<?> values = List.of(
-                    safe(document.id()),
+                    document.id(),
                     verdict.paragraph().index(),
                     row.segment(),
                     verdict.paragraph().start(),
                     verdict.paragraph().end(),
-                    safe(verdict.label()),
+                    verdict.label(),
                     Decimals.probability(verdict.probability()),
                     verdict.decision(),
-                    safe(row.text()));
+                    row.text());
             lines.append(row(unit, values, row.reason(), title));
         }
         return lines.toString();
     }
 
     String row(Document.Failed failure, PredictionUnit unit) {
-        List<String> values = List.of(safe(failure.id()), "", "", "", "", "", "", ERROR, safe(failure.reason()));
+        List<String> values = List.of(failure.id(), "", "", "", "", "", "", ERROR, failure.reason());
         return row(unit, values, "", "");
     }
 
@@ -82,12 +82,8 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
     private String line(List<?> values) {
         return format == PredictionFormat.TSV
                 ? values.stream()
-                        .map(value -> CleanedTable.quote(value.toString(), '\t'))
+                        .map(value -> CleanedTable.quote(FormulaEscape.escape(value.toString()), '\t'))
                         .collect(Collectors.joining("\t", "", "\n"))
                 : Csv.line(values.toArray());
-    }
-
-    private String safe(String value) {
-        return csvSafe ? Csv.safe(value) : value;
     }
 }
