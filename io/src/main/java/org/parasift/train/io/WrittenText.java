@@ -15,7 +15,11 @@ import org.parasift.io.internal.json.SerializedValues;
  */
 public record WrittenText(RecordOptions options, Notices notices) {
     /** Excludes the start of a name in a Windows path. */
-    private static final Pattern LINE_END = Pattern.compile("\\\\n(?=\\\\|$|[^\\p{Ll}_])");
+    private static final Pattern LINE_END = Pattern.compile("(?:\\\\r)?\\\\n(?![\\p{Ll}_])");
+
+    /** Matches a backslash that a writer of escapes would have doubled, as in {@code \data}, {@code \talks} or {@code C:\news}. */
+    private static final Pattern LITERAL_BACKSLASH =
+            Pattern.compile("\\\\(?:[^ntr]|$|[tr][\\p{Ll}_])|\\b[A-Za-z]:\\\\n[\\p{Ll}_]");
 
     /** Converts a cell or field to plain text; its line is used in warnings. */
     public String of(String value, long line) {
@@ -52,6 +56,9 @@ public record WrittenText(RecordOptions options, Notices notices) {
             return of(value, line);
         }
         notices.add("\\n in a text was read as a line break", options.place(line));
+        if (LITERAL_BACKSLASH.matcher(value.replace("\\\\", "/")).find()) {
+            return of(LINE_END.matcher(value).replaceAll("\n"), line);
+        }
         StringBuilder text = new StringBuilder(value.length());
         for (int i = 0; i < value.length(); i++) {
             char following = value.charAt(i) == '\\' && i + 1 < value.length() ? value.charAt(i + 1) : 0;
