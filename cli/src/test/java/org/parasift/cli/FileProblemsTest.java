@@ -146,7 +146,7 @@ class FileProblemsTest {
                     .hasLineCount(1);
         }
         assertThat(folder.resolve("clean.txt")).doesNotExist();
-        assertThat(Files.exists(Path.of("/dev/full.partial"))).isFalse();
+        assertThat(Files.exists(Path.of("/dev/full.parasift.partial"))).isFalse();
         assertThat(Files.isRegularFile(full)).isFalse();
     }
 
@@ -164,7 +164,7 @@ class FileProblemsTest {
                 .isZero();
         assertThat(Run.in(root, "", "train", "-o", nothing).code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(Files.isRegularFile(nothing)).isFalse();
-        assertThat(Path.of("/dev/null.partial")).doesNotExist();
+        assertThat(Path.of("/dev/null.parasift.partial")).doesNotExist();
         Path file = Files.writeString(folder.resolve("file"), "before");
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
         assertThat(Run.linear(root, PROSE, "clean", "-", "-o", link).code()).isZero();
@@ -221,7 +221,7 @@ class FileProblemsTest {
     void twoRunsCannotWriteTheSameOutput() throws IOException {
         Path out = folder.resolve("same.csv");
         try (FileChannel other = FileChannel.open(
-                folder.resolve("same.csv.partial"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                folder.resolve("same.csv.parasift.partial"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             assertThat(other.tryLock()).isNotNull();
             Run run = Run.linear(root, PROSE, "classify", "-", "-o", out);
             assertThat(run.code()).isEqualTo(1);

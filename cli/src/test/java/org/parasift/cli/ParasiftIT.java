@@ -255,7 +255,7 @@ class ParasiftIT {
     void twoProcessesCannotWriteTheSameFile() throws Exception {
         Path out = here.resolve("same.csv");
         Process first = start(here.resolve("nothing"), "classify", "-", "--from", "jsonl", "-o", out.toString());
-        for (int i = 0; i < 600 && !Files.exists(here.resolve("same.csv.partial")); i++) {
+        for (int i = 0; i < 600 && !Files.exists(here.resolve("same.csv.parasift.partial")); i++) {
             Thread.sleep(50);
         }
         Run second = shell("echo Follow us | '" + LAUNCHER + "' classify - -o '" + out + "'");

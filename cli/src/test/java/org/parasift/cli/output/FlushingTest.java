@@ -41,18 +41,18 @@ class FlushingTest {
                         "in/.parasift.pending/0",
                         "in/.parasift.pending/1",
                         "rejects/b.txt",
-                        "log.partial",
-                        "in/.parasift.pending/plan.partial",
+                        "log.parasift.partial",
+                        "in/.parasift.pending/plan.parasift.partial",
                         "in");
         assertThat(flushed("restore @/in --out-dir @/in --removed @/log"))
-                .containsSubsequence("in/.parasift.pending/0", "in/.parasift.pending/plan.partial", "in");
+                .containsSubsequence("in/.parasift.pending/0", "in/.parasift.pending/plan.parasift.partial", "in");
     }
 
     @Test
     void anOutputIsFlushedIfItReplacesAFile() throws IOException {
-        assertThat(flushed("clean @/in/a.txt -o @/in/a.txt")).endsWith("in/a.txt.partial", "in");
+        assertThat(flushed("clean @/in/a.txt -o @/in/a.txt")).endsWith("in/a.txt.parasift.partial", "in");
         assertThat(flushed("clean @/in --out-dir @/out")).isEmpty();
-        assertThat(flushed("clean @/in --out-dir @/out --any-topic")).containsExactly("out/b.txt.partial");
+        assertThat(flushed("clean @/in --out-dir @/out --any-topic")).containsExactly("out/b.txt.parasift.partial");
     }
 
     /** Returns the flushed files and folders in order, without checkpoints. */
@@ -72,7 +72,7 @@ class FlushingTest {
         return RecordingFile.readAllEvents(events).stream()
                 .sorted(Comparator.comparing(RecordedEvent::getStartTime))
                 .map(event -> String.valueOf(event.getString("path")))
-                .filter(path -> path.startsWith(root + "/") && !path.endsWith(".resume.partial"))
+                .filter(path -> path.startsWith(root + "/") && !path.endsWith(".resume.parasift.partial"))
                 .map(path -> root.relativize(Path.of(path)).toString())
                 .toList();
     }

@@ -58,7 +58,7 @@ class AtomicFileTest {
     void aFileKeepsItsPermissionsAndIsPrivateMeanwhile(String permissions) throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "before");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
-        Path partial = Files.writeString(folder.resolve("file.partial"), "left by an earlier run");
+        Path partial = Files.writeString(folder.resolve("file.parasift.partial"), "left by an earlier run");
         AtomicFile.write(file, out -> {
             assertThat(Files.getPosixFilePermissions(partial)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             out.write('x');
@@ -93,7 +93,7 @@ class AtomicFileTest {
     @Test
     void aLinkInPlaceOfThePartialFileIsNotFollowed() throws IOException {
         Path other = Files.writeString(folder.resolve("other"), "unrelated");
-        Files.createSymbolicLink(folder.resolve("file.partial"), other);
+        Files.createSymbolicLink(folder.resolve("file.parasift.partial"), other);
         assertThatThrownBy(() -> AtomicFile.write(folder.resolve("file"), "text"))
                 .hasMessageContaining("symbolic link");
         assertThat(other).hasContent("unrelated");

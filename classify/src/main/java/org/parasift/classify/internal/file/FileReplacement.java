@@ -15,7 +15,7 @@ public final class FileReplacement {
     private FileReplacement() {}
 
     /**
-     * Returns {@code NAME.partial}, which holds a target's new content until it is complete. If the target exists, the file is
+     * Returns the {@linkplain #partial file} that holds a target's new content until it is complete. If the target exists, the file is
      * created or changed so that only its owner can read it.
      */
     public static Path preparePartial(Path target) throws IOException {
@@ -29,8 +29,9 @@ public final class FileReplacement {
         return partial;
     }
 
-    static Path partial(Path target) {
-        return target.resolveSibling(target.getFileName() + ".partial");
+    /** Returns {@code NAME.parasift.partial}. Any file of that name is replaced, and other programs use {@code NAME.partial}. */
+    public static Path partial(Path target) {
+        return target.resolveSibling(target.getFileName() + ".parasift.partial");
     }
 
     /** Renames a file to the target, whose permissions and owner it takes if the target exists. */

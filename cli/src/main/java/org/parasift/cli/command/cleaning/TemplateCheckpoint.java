@@ -27,7 +27,8 @@ record TemplateCheckpoint(Path file, String settings) {
 
     /** Returns the checkpoint of a run that writes one file. */
     static TemplateCheckpoint beside(Path output, String settings) {
-        return new TemplateCheckpoint(output.resolveSibling("." + output.getFileName() + ".templates"), settings);
+        return new TemplateCheckpoint(
+                output.resolveSibling(".parasift." + output.getFileName() + ".templates"), settings);
     }
 
     /** Returns the templates of an interrupted run, if there was one. It must have had the same settings. */

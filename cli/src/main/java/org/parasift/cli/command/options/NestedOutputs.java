@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.internal.note.FileNote;
 import org.parasift.cli.output.Console;
@@ -65,7 +66,8 @@ final class NestedOutputs {
         List<String> paths = new ArrayList<>();
         for (Output output : excluded) {
             String path = output.path().toString();
-            paths.addAll(output.isFolder() ? List.of(path) : List.of(path, path + ".partial", path + ".resume"));
+            String partial = FileReplacement.partial(output.path()).toString();
+            paths.addAll(output.isFolder() ? List.of(path) : List.of(path, partial, path + ".resume"));
         }
         input.exclude(paths);
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
@@ -85,13 +86,12 @@ public final class OverwriteGuard {
             }
             boolean model = Stream.of(option.converters()).anyMatch(OptionValues.ModelPath.class::isInstance);
             outputs.add(new Output(name, path, model));
-            outputs.add(new Output(name, Path.of(path + ".partial")));
+            outputs.add(new Output(name, FileReplacement.partial(path)));
             outputs.add(new Output(name, Path.of(path + ".resume")));
             if (model && command.name().equals("train")) {
                 String stem = String.valueOf(path.getFileName()).replaceFirst("\\.psm$", "");
                 for (String sidecar : MODEL_FILES) {
-                    outputs.add(new Output(
-                            name, path.resolveSibling(stem.equals("parasift") ? sidecar : stem + "." + sidecar)));
+                    outputs.add(new Output(name, path.resolveSibling(stem + "." + sidecar)));
                 }
             }
         }

@@ -26,7 +26,7 @@ class OverwriteTest {
         this.root = root;
         String json = "{\"text\": \"" + TEXT.replace("\n", "\\n") + "\"}\n";
         Files.createDirectories(root.resolve("in"));
-        for (String name : List.of("a.txt", "in/a.txt", "o.partial", "phrases")) {
+        for (String name : List.of("a.txt", "in/a.txt", "o.parasift.partial", "phrases")) {
             Files.writeString(root.resolve(name), TEXT);
         }
         for (String name : List.of("l.csv", "in/labels.csv", "m.metrics.json")) {
@@ -59,7 +59,7 @@ class OverwriteTest {
                 "adapt --unlabelled /a.txt -o /a.txt",
                 "classify /a.txt -o /a.txt",
                 "classify /in -o /in/a.txt",
-                "classify /o.partial -o /o",
+                "classify /o.parasift.partial -o /o",
                 "classify /a.txt -m /phrases -o /phrases",
                 "explain /a.txt -o /a.txt",
                 "clean /a.txt --removed /a.txt",

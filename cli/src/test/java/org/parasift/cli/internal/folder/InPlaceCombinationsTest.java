@@ -229,7 +229,8 @@ class InPlaceCombinationsTest {
                 Files.move(away, staging);
             }
             case INTERRUPTED_AT_END -> Run.interruptAtMessage(root, EARLIER_LOG, command);
-            case PLAN_FAILS -> fail(EARLIER_LOG, () -> Files.createDirectory(staging.resolve("plan.partial")), command);
+            case PLAN_FAILS ->
+                fail(EARLIER_LOG, () -> Files.createDirectory(staging.resolve("plan.parasift.partial")), command);
             case REPLACING_FAILS -> InPlaceRecoveryTest.failToReplace(root, folder.resolve(RandomFolder.LAST), command);
         }
     }

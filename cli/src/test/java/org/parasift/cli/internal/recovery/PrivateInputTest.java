@@ -75,7 +75,8 @@ class PrivateInputTest {
         Files.createFile(root.resolve("in/blank.txt"));
         Run.interruptAtMessage(
                 root, "blank.txt", clean("@/in -o @/out --learn-templates --removed @/log --rejects @/r.jsonl"));
-        for (String name : List.of("log.partial", "r.jsonl.partial", "out.resume", ".out.templates")) {
+        for (String name :
+                List.of("log.parasift.partial", "r.jsonl.parasift.partial", "out.resume", ".parasift.out.templates")) {
             assertThat(mode(name)).as(name).isEqualTo(PRIVATE);
         }
     }

@@ -82,7 +82,7 @@ class ResumeTest {
         int done =
                 Integer.parseInt(note.lines().skip(2).findFirst().orElseThrow().split(" ", -1)[0]);
         assertThat(done).isBetween(3, 19);
-        Path partial = folder.resolve("out.partial");
+        Path partial = folder.resolve("out.parasift.partial");
         String marked = Files.readString(partial).replaceFirst("Tuesday", "TUESDAY");
         Files.writeString(partial, marked + "torn rec");
         Run.in(root, records(), words("clean - --from jsonl --to jsonl -o OUT --resume", folder));
@@ -111,7 +111,7 @@ class ResumeTest {
     void aTableWithAnotherHeaderIsNotContinued(String command, String table) throws IOException {
         Object[] args = words(command.replace("REJECTS", folder.resolve(table).toString()) + " --resume", folder);
         Run.interrupted(root, records(), 1000, args);
-        Path partial = folder.resolve(table + ".partial");
+        Path partial = folder.resolve(table + ".parasift.partial");
         String earlier = Files.readString(partial).replaceFirst("id,text", "text,id");
         Files.writeString(partial, earlier);
 

@@ -15,6 +15,7 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.train.corpus.Hashes;
 import org.parasift.train.io.AtomicFile;
 
@@ -45,7 +46,7 @@ final class CacheEntry {
 
     /** Returns whether a run has started to write this entry and not finished. */
     boolean isUnfinished() {
-        return Files.exists(Path.of(file + ".partial"));
+        return Files.exists(FileReplacement.partial(file));
     }
 
     /** Reads the model files; throws if the archive is damaged or was made from other inputs. */

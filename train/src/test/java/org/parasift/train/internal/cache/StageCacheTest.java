@@ -110,7 +110,7 @@ class StageCacheTest {
     void aHalfWrittenEntryIsRecomputed() throws IOException {
         run("one");
         Path entry = entries().get(0);
-        Files.move(entry, Path.of(entry + ".partial"));
+        Files.move(entry, Path.of(entry + ".parasift.partial"));
         run("one");
         assertThat(messages.get(0)).contains(entry + " was not completely written");
         assertThat(entries()).containsExactly(entry);
@@ -123,7 +123,7 @@ class StageCacheTest {
         run("one");
         Path entry = entries().get(0);
         Files.delete(entry);
-        try (FileChannel otherRun = AtomicFile.lock(Path.of(entry + ".partial"))) {
+        try (FileChannel otherRun = AtomicFile.lock(Path.of(entry + ".parasift.partial"))) {
             run("one");
             assertThat(otherRun.size()).isZero();
         }
