@@ -1,5 +1,6 @@
 package org.parasift.cli.documents;
 
+import java.util.Optional;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.Notices;
@@ -18,13 +19,13 @@ public final class LineCursor {
 
     /** Creates a cursor over UTF-8 lines, which replaces malformed bytes if {@code lenient}. */
     public LineCursor(LineBatches.Batch batch, boolean lenient) {
-        this(batch, new TextDecoder(false, lenient), new Notices());
+        this(batch, new TextDecoder(Optional.empty(), lenient), new Notices());
     }
 
     public LineCursor(LineBatches.Batch batch, TextDecoder decoder, Notices notices) {
         var lines = new org.parasift.io.internal.read.LineBatches.Batch(
                 batch.name(), batch.line(), batch.bytes(), batch.failure(), batch.largest());
-        delegate = new org.parasift.io.internal.read.LineCursor(lines, decoder, notices);
+        delegate = new org.parasift.io.internal.read.LineCursor(lines, decoder);
         this.decoder = decoder;
         replacedInEarlierLines = decoder.replaced();
     }

@@ -373,6 +373,7 @@ public sealed interface Document {
      * @param page the markup and metadata, if the article is the text of a web page, is from an HTML, Word or RTF
      *     press export, or is from a text export and has subheadings
      * @param structure the structure, if the article is the text of HTML that was read for Markdown
+     * @param line for {@link Format#LINES}, the line's bytes in Base64, unless they are its text and a line feed in UTF-8
      */
     record Origin(
             String file,
@@ -384,7 +385,8 @@ public sealed interface Document {
             List<TableRow> rows,
             List<Integer> paragraphs,
             Optional<WebPage> page,
-            Optional<PageStructure> structure) {
+            Optional<PageStructure> structure,
+            String line) {
         /**
          * Copies the lists.
          *
@@ -398,6 +400,7 @@ public sealed interface Document {
          * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
          * @param page the markup and metadata, if the article is the text of a web page
          * @param structure the structure, if the article is the text of HTML that was read for Markdown
+         * @param line the bytes of a line in Base64, or an empty string
          */
         public Origin {
             rows = List.copyOf(rows);
@@ -427,7 +430,7 @@ public sealed interface Document {
                 List<TableRow> rows,
                 List<Integer> paragraphs,
                 Optional<WebPage> page) {
-            this(file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, page, Optional.empty());
+            this(file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, page, Optional.empty(), "");
         }
 
         /**
@@ -458,7 +461,8 @@ public sealed interface Document {
          * @return a copy with these rows
          */
         public Origin withRows(List<TableRow> newRows, List<Integer> indices) {
-            return new Origin(file, folder, format, byteOrderMark, encoding, json, newRows, indices, page, structure);
+            return new Origin(
+                    file, folder, format, byteOrderMark, encoding, json, newRows, indices, page, structure, line);
         }
 
         /**
@@ -468,7 +472,8 @@ public sealed interface Document {
          * @return a copy with this subfolder
          */
         public Origin in(String where) {
-            return new Origin(file, where, format, byteOrderMark, encoding, json, rows, paragraphs, page, structure);
+            return new Origin(
+                    file, where, format, byteOrderMark, encoding, json, rows, paragraphs, page, structure, line);
         }
 
         /**
@@ -527,7 +532,7 @@ public sealed interface Document {
             Optional<WebPage> exported =
                     Optional.of(ExportedPage.of(id, text, rows.get(0), Set.of(), OmittedLines.NONE));
             return new Origin(
-                    file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, exported, structure);
+                    file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, exported, structure, line);
         }
 
         private Origin withPage(HtmlText.Parsed parsed) {
@@ -545,7 +550,8 @@ public sealed interface Document {
                     rows,
                     paragraphs,
                     newPage,
-                    outline.map(own -> new PageStructure(own::toMarkdown)));
+                    outline.map(own -> new PageStructure(own::toMarkdown)),
+                    line);
         }
 
         /** {@return the record's text field before any markup was removed, or an empty string if it has none} */

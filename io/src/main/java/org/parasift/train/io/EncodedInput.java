@@ -75,12 +75,13 @@ public final class EncodedInput extends FilterInputStream {
         return !charset.equals(StandardCharsets.UTF_8);
     }
 
-    Charset charset() {
+    /** {@return the charset of the original stream} */
+    public Charset charset() {
         return charset;
     }
 
     /** Returns whether the stream started with a byte order mark in any charset. */
-    boolean isMarked() {
+    public boolean isMarked() {
         return byteOrderMark;
     }
 

@@ -137,8 +137,7 @@ public final class CleanCommand extends ArticleCommand {
 
     @Option(
             names = "--csv-safe",
-            description =
-                    "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @ and are not numbers.")
+            description = "Also escape formulas in the cells that are copied from a CSV or TSV file.")
     private boolean csvSafe;
 
     @Option(
@@ -173,9 +172,6 @@ public final class CleanCommand extends ArticleCommand {
 
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
-        check(
-                !markdown.isSet() || removed == null,
-                "--markdown and --removed cannot be combined, because 'restore' cannot rebuild a text from Markdown");
         input.readForMarkdown(markdown.isSet());
         if (folder == null) {
             folder = output.takeFolder().orElse(null);
@@ -278,17 +274,17 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private void checkModel(Model read) {
+        cannotClean = model.cleaningRefusal().orElse("");
         if (!read.labels().contains(read.policy().dropLabel()) && drop.isEmpty()) {
             cannotClean =
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
                             + "); " + DropLabels.ADVICE
                             + ", or use predict or classify to write the labels, or --drop to remove phrases";
-            if (requestField == null) {
-                throw new NoModelException(cannotClean);
-            }
         }
-        DropLabels.warning(read).ifPresent(warning -> console.complain(model.shown() + ": " + warning));
+        if (!cannotClean.isEmpty() && requestField == null) {
+            throw new NoModelException(cannotClean);
+        }
         if (learnTemplates) {
             model.requireTemplateSupport(read);
         }

@@ -12,6 +12,7 @@ import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
 import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.RemovedRecord;
 
 /** Writes all cleaned records to one file or to standard output. */
 final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
@@ -59,7 +60,13 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     public void write(Document document, CleanedRecord cleaned) throws IOException {
         Entry entry = cleaned.entry().get();
         joined.expect(document);
-        emit(spans == null && format == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
+        if (format != OutputFormat.TEXT) {
+            emit(entry);
+        } else if (spans != null && cleaning.input().isLines() && document instanceof Document.Failed) {
+            emit(new Entry("", RemovedRecord.withoutOutput(entry.log())));
+        } else {
+            emit(joined.next(entry));
+        }
         cleaning.tally().add(document, cleaned);
     }
 

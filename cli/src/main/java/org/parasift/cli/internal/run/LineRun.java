@@ -32,7 +32,6 @@ public final class LineRun {
     private final InputOptions input;
     private final List<byte[]> labels;
     private final ThreadLocal<Session> sessions;
-    private final Notices notices = new Notices();
     private long records;
     private long failed;
     private long replaced;
@@ -41,7 +40,6 @@ public final class LineRun {
     private static final class Labelled {
         final ByteArrayOutputStream lines;
         final List<String> failures = new ArrayList<>();
-        final Notices notices = new Notices();
         long records;
         long replaced;
 
@@ -85,7 +83,7 @@ public final class LineRun {
             tasks.finish();
         }
         out.flush();
-        console.tell(notices, replaced);
+        console.tell(new Notices(), replaced);
         if (records > 1 || console.isTalkOnTerminal()) {
             console.counts().tell("");
         }
@@ -110,7 +108,6 @@ public final class LineRun {
         done.failures.forEach(console::complain);
         failed += done.failures.size();
         replaced += done.replaced;
-        notices.addAll(done.notices);
         out.write(done.lines.toByteArray());
         if (files != null) {
             files.done(records, failed);
@@ -121,7 +118,7 @@ public final class LineRun {
         Labelled done = new Labelled(batch.bytes().length);
         Session session = sessions.get();
         TextDecoder decoder = new TextDecoder(input.encoding(), input.lenient());
-        LineCursor cursor = new LineCursor(batch, decoder, done.notices);
+        LineCursor cursor = new LineCursor(batch, decoder);
         while (cursor.advance()) {
             if (cursor.line() - batch.line() < skip) {
                 continue;

@@ -126,11 +126,17 @@ class MarkdownOutputTest {
     }
 
     @Test
-    void theRemovedLogIsRefusedBeforeAnythingIsWritten() throws IOException {
-        Run run =
-                clean("page.html", PAGE, "--markdown", "-o", root.resolve("out.md"), "--removed", root.resolve("log"));
-        assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).contains("--markdown and --removed cannot be combined");
-        assertThat(root.toFile().list()).containsExactly("page.html");
+    void theLogRestoresTheExtractedText() throws IOException {
+        Path markdown = root.resolve("out.md");
+        Path text = root.resolve("out.txt");
+        clean("page.html", PAGE, "--markdown", "-o", markdown, "--removed", root.resolve("markdown.log"));
+        clean("page.html", PAGE, "-o", text, "--removed", root.resolve("text.log"));
+
+        Run fromMarkdown = Run.in(root, "", "restore", markdown, "--removed", root.resolve("markdown.log"));
+        Run fromText = Run.in(root, "", "restore", text, "--removed", root.resolve("text.log"));
+
+        assertThat(fromMarkdown.succeeded().out())
+                .isNotEmpty()
+                .isEqualTo(fromText.succeeded().out());
     }
 }

@@ -1,12 +1,15 @@
 package org.parasift.io.internal.read;
 
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.ReadOptions;
@@ -27,7 +30,7 @@ public final class LineBatches implements Closeable {
     private final ReadOptions options;
     private final InputStream standardInput;
     private String name = "";
-    private @Nullable InputStream in;
+    private @Nullable EncodedInput in;
     private byte[] buffer = new byte[SIZE];
     private int held;
     private long line;
@@ -81,6 +84,19 @@ public final class LineBatches implements Closeable {
 
     private Batch failed(long number, String reason) {
         return new Batch(InputFiles.shown(name), number, new byte[0], Optional.of(reason), options.largestRecord());
+    }
+
+    /** Returns the bytes that the open file has for a line of the latest batch. */
+    byte[] source(byte[] converted, boolean isFirst) {
+        EncodedInput file = Objects.requireNonNull(in);
+        String mark = isFirst && file.isMarked() ? "\uFEFF" : "";
+        ByteArrayOutputStream source = new ByteArrayOutputStream();
+        source.writeBytes(mark.getBytes(file.charset()));
+        source.writeBytes(
+                file.isTranscoded()
+                        ? new String(converted, StandardCharsets.UTF_8).getBytes(file.charset())
+                        : converted);
+        return source.toByteArray();
     }
 
     /** Sets an action that runs on the reading thread whenever a pipe has no input ready. Call this before reading. */

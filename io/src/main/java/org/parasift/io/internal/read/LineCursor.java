@@ -1,27 +1,25 @@
 package org.parasift.io.internal.read;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.MalformedDataException;
-import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
 
 /** Iterates over the lines of a batch. Not thread-safe. */
 public final class LineCursor {
     private final LineBatches.Batch batch;
     private final TextDecoder decoder;
-    private final Notices notices;
     private long line;
     private int start;
     private int end;
     private int next;
     private boolean plain;
 
-    /** Creates a cursor before the first line. The decoder counts replacements, and the notices receive warnings. */
-    public LineCursor(LineBatches.Batch batch, TextDecoder decoder, Notices notices) {
+    /** Creates a cursor before the first line. The decoder counts replacements. */
+    public LineCursor(LineBatches.Batch batch, TextDecoder decoder) {
         this.batch = batch;
-        this.notices = notices;
         this.decoder = decoder;
         this.line = batch.line() - 1;
     }
@@ -54,6 +52,11 @@ public final class LineCursor {
         return line;
     }
 
+    /** Returns the line with its terminator. */
+    byte[] bytes() {
+        return Arrays.copyOfRange(batch.bytes(), start, next);
+    }
+
     /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large, not text, or blank apart from labels. */
     public String text() {
         if (end - start > batch.largest()) {
@@ -68,9 +71,6 @@ public final class LineCursor {
                 decoded = decoder.decode(batch.bytes(), start, end, 0);
             } catch (MalformedDataException e) {
                 throw InvalidInputException.in(batch.name() + ":" + line, e);
-            }
-            if (decoder.guessed()) {
-                notices.add(TextDecoder.GUESSED, batch.name() + ":" + line);
             }
         }
         String text = ParagraphSplitter.trim(decoded);

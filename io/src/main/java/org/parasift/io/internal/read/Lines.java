@@ -1,6 +1,11 @@
 package org.parasift.io.internal.read;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
@@ -29,13 +34,33 @@ final class Lines extends DocumentReader {
                 String id = InputFiles.id(name) + (batch.line() > 0 ? ":" + batch.line() : "");
                 return new Document.Failed(id, batch.failure().get());
             }
-            cursor = new LineCursor(batch, decoder, notices);
+            cursor = new LineCursor(batch, decoder);
         }
         String id = InputFiles.id(name) + ":" + cursor.line();
+        byte[] source = batches.source(cursor.bytes(), cursor.line() == 1);
         try {
-            return new Document.Text(id, LabelledLines.article(id, cursor.text()), origin(Format.LINES));
+            String text = cursor.text();
+            return new Document.Text(id, LabelledLines.article(id, text), origin(text, source));
         } catch (InvalidInputException e) {
-            return new Document.Failed(id, String.valueOf(e.getMessage()));
+            return new Document.Failed(
+                    id, String.valueOf(e.getMessage()), Base64.getEncoder().encodeToString(source));
         }
+    }
+
+    private Document.Origin origin(String text, byte[] source) {
+        boolean isUsual = Arrays.equals(source, (text + "\n").getBytes(StandardCharsets.UTF_8));
+        String line = isUsual ? "" : Base64.getEncoder().encodeToString(source);
+        return new Document.Origin(
+                name,
+                "",
+                Format.LINES,
+                false,
+                "",
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                line);
     }
 }

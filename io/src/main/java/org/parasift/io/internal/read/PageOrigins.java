@@ -38,6 +38,7 @@ public final class PageOrigins {
                 origin.rows(),
                 origin.paragraphs(),
                 Optional.of(page),
-                structure);
+                structure,
+                origin.line());
     }
 }

@@ -88,7 +88,9 @@ public final class CleanedRecords {
             return rows(table, text, result, file, duplicateOf);
         }
         if (omits(result)) {
-            return new Entry("", options.logged ? RemovedRecord.omitted(text, result.removed(), file, json) : "");
+            return options.logged
+                    ? checked("", RemovedRecord.omitted(text, result.removed(), file, json), text)
+                    : new Entry("", "");
         }
         String rest = text.cleanedText(result);
         if (!json && !file.isEmpty() && text.origin().structure().isPresent()) {
@@ -100,12 +102,17 @@ public final class CleanedRecords {
         boolean bodyOnly = json || !writesHeadings;
         String heading = bodyOnly ? "" : ExportHeadings.aboveCleaned(text, result);
         String plain = mark + heading + rest + (lineEnded ? "" : "\n");
-        String log = options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "";
-        if (options.logged) {
-            int added = heading.length() + ExportHeadings.lengthOfKeptFields(text, result);
-            log = RemovedRecord.withHeading(log, mark.length(), mark.length() + added);
+        String output = json ? JsonRecords.cleaned(text, rest, result, duplicateOf) : plain;
+        if (!options.logged) {
+            return new Entry(output, "");
         }
-        return new Entry(json ? JsonRecords.cleaned(text, rest, result, duplicateOf) : plain, log);
+        String log = RemovedRecord.line(text, result.removed(), plain.length(), file, json);
+        int added = heading.length() + ExportHeadings.lengthOfKeptFields(text, result);
+        return checked(output, RemovedRecord.withHeading(log, mark.length(), mark.length() + added), text);
+    }
+
+    private Entry checked(String output, String log, Document.Text text) {
+        return new Entry(output, RemovedRecord.withChecksums(log, output, RemovedRecord.original(text, json)));
     }
 
     /** Formats a record that could not be read. Table rows are passed through, and any other record gets a row too. */
@@ -213,6 +220,7 @@ public final class CleanedRecords {
         // Usually the spans are enough to rebuild the row. Otherwise the log holds its bytes.
         boolean rebuilds = written.startsWith(cell, start)
                 && end <= resultsStart
+                && text.origin().structure().isEmpty()
                 && !(converted && text.origin().byteOrderMark())
                 && Arrays.equals(
                         source,
@@ -229,8 +237,8 @@ public final class CleanedRecords {
         } else {
             log.put("source", Base64.getEncoder().encodeToString(source));
         }
-        return new Entry(
-                written, RemovedRecord.withHeading(log + "\n", 0, ExportHeadings.lengthOfKeptFields(text, result)));
+        String line = RemovedRecord.withHeading(log + "\n", 0, ExportHeadings.lengthOfKeptFields(text, result));
+        return new Entry(written, RemovedRecord.withChecksums(line, written, source));
     }
 
     /** Formats rows with their original values, after the header if {@code head} shows that they are the first. */

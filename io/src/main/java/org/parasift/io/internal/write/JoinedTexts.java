@@ -1,6 +1,7 @@
 package org.parasift.io.internal.write;
 
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.write.CleanedRecords.Entry;
 
 /**
  * Joins consecutive texts. Each starts on a new line, and only the first keeps its byte order mark. From the first record
@@ -23,12 +24,27 @@ public final class JoinedTexts {
                 && text.origin().structure().isPresent();
     }
 
+    /** Returns the output for the next record, and a log line that says how it was joined. */
+    public Entry next(Entry record) {
+        int gap = separator(record.text()).length();
+        boolean unmarked = losesMark(record.text());
+        boolean logs = (gap > 0 || unmarked) && !record.log().isEmpty();
+        return new Entry(next(record.text()), logs ? RemovedRecord.withGap(record.log(), gap, unmarked) : record.log());
+    }
+
     /** Returns the output for the next text. */
     public String next(String text) {
-        String separator = (lineOpen ? "\n" : "") + (markdown && !first && !text.isEmpty() ? "\n" : "");
-        String joined = separator + (!first && text.startsWith("\uFEFF") ? text.substring(1) : text);
+        String joined = separator(text) + (losesMark(text) ? text.substring(1) : text);
         lineOpen = joined.isEmpty() ? lineOpen : !joined.endsWith("\n");
         first = false;
         return joined;
+    }
+
+    private String separator(String text) {
+        return (lineOpen ? "\n" : "") + (markdown && !first && !text.isEmpty() ? "\n" : "");
+    }
+
+    private boolean losesMark(String text) {
+        return !first && text.startsWith("\uFEFF");
     }
 }

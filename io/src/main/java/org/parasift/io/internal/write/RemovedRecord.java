@@ -39,7 +39,9 @@ import org.parasift.train.io.TableRow;
  * text in it, and {@code results} the added columns; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
  * replaced {@code parasift} field. {@code incomplete} marks a {@code source} that lacks an oversized row.
  *
- * <p>For a file that is cleaned in place, {@code crc32c} has the checksums of the cleaned file and of the original.
+ * <p>{@code crc32c} has the checksums of the record's output and of its original. In text output, {@code gap} counts the line
+ * breaks that were added before the text, and {@code unmarked} says that its byte order mark was left out. {@link
+ * RemovalLog} adds {@code inPlace}.
  */
 public final class RemovedRecord {
     private RemovedRecord() {}
@@ -53,7 +55,7 @@ public final class RemovedRecord {
      */
     public static String line(Document.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
         Document.Origin origin = text.origin();
-        boolean plain = origin.format() == Format.TEXT;
+        boolean plain = isPlain(text);
         // Text output of a table or of JSON restores the texts only, in UTF-8.
         JsonWriter line = spans(text, spans, kept, file, asJson || plain ? origin.encoding() : "");
         if (asJson) {
@@ -63,6 +65,9 @@ public final class RemovedRecord {
             }
             origin.json().ifPresent(json -> putPlace(line, json, text.article().text()));
         }
+        if (origin.format() == Format.LINES) {
+            line.put("lineEnd", "\n");
+        }
         // A null text or a renamed field cannot be rebuilt from the spans.
         boolean verbatim = origin.json()
                 .filter(json -> json.text().isEmpty()
@@ -71,18 +76,36 @@ public final class RemovedRecord {
         // The row of a text export only adds fields, so the spans are enough.
         boolean unconverted =
                 plain && !origin.rows().isEmpty() && Arrays.equals(source(origin.rows()), plainSource(text));
-        if ((asJson || plain) && !unconverted) {
-            byte[] source = verbatim ? source(text) : source(origin.rows());
-            putUnless("", line, "source", Base64.getEncoder().encodeToString(source));
+        byte[] copy = {};
+        if ((asJson && verbatim)
+                || origin.structure().isPresent()
+                || !origin.line().isEmpty()) {
+            copy = original(text, asJson);
+        } else if ((asJson || plain) && !unconverted) {
+            copy = source(origin.rows());
         }
+        putUnless("", line, "source", Base64.getEncoder().encodeToString(copy));
         return line + "\n";
+    }
+
+    private static boolean isPlain(Document.Text text) {
+        return text.origin().format() == Format.TEXT || text.origin().format() == Format.LINES;
+    }
+
+    /** Returns the bytes that restoring an article from text or JSON output must produce. */
+    static byte[] original(Document.Text text, boolean asJson) {
+        return asJson || isPlain(text) ? source(text) : marked(text).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Formats the log line of an article that is left out of text or JSON output. */
     static String omitted(Document.Text text, List<RemovedSpan> spans, String file, boolean asJson) {
-        boolean whole = asJson || text.origin().format() == Format.TEXT;
-        byte[] source = whole ? source(text) : text.article().text().getBytes(StandardCharsets.UTF_8);
-        return spans(text, spans, 0, file, whole ? text.origin().encoding() : "")
+        byte[] source = original(text, asJson);
+        return spans(
+                                text,
+                                spans,
+                                0,
+                                file,
+                                asJson || isPlain(text) ? text.origin().encoding() : "")
                         .put("written", 0)
                         .putJson("omitted", "true")
                         .put("source", Base64.getEncoder().encodeToString(source))
@@ -104,14 +127,22 @@ public final class RemovedRecord {
                         new JsonWriter().putJson("heading", List.of(start, end).toString()));
     }
 
-    /** Adds the checksums of a cleaned file and its original to a log line. */
-    static String withChecksums(String line, byte[] cleaned, byte[] original) {
-        return with(
-                line,
-                new JsonWriter()
-                        .putJson(
-                                "crc32c",
-                                List.of(checksum(cleaned), checksum(original)).toString()));
+    /** Adds the checksums of a record's output and its original to a log line, in place of any that it has. */
+    static String withChecksums(String line, String cleaned, byte[] original) {
+        List<Long> checksums = List.of(checksum(cleaned.getBytes(StandardCharsets.UTF_8)), checksum(original));
+        String others = line.contains("\"crc32c\"") ? line.replaceFirst(", \"crc32c\": \\[[^]]*]", "") : line;
+        return with(others, new JsonWriter().putJson("crc32c", checksums.toString()));
+    }
+
+    /** Adds what {@link JoinedTexts} did to a text: the line breaks before it, and whether it lost its byte order mark. */
+    static String withGap(String line, int gap, boolean unmarked) {
+        JsonWriter fields = new JsonWriter().put("gap", gap);
+        return with(line, unmarked ? fields.putJson("unmarked", "true") : fields);
+    }
+
+    /** Lets {@code restore} copy a failed line into text output, which has nothing in its place. */
+    public static String withoutOutput(String line) {
+        return with(line, new JsonWriter().put("written", 0));
     }
 
     static long checksum(byte[] content) {
@@ -150,6 +181,9 @@ public final class RemovedRecord {
     /** Returns the bytes that restoring an article must produce. */
     static byte[] source(Document.Text text) {
         Document.Origin origin = text.origin();
+        if (!origin.line().isEmpty()) {
+            return Base64.getDecoder().decode(origin.line());
+        }
         byte[] rows = source(origin.rows());
         return rows.length > 0
                 ? rows
@@ -159,7 +193,11 @@ public final class RemovedRecord {
     }
 
     private static byte[] plainSource(Document.Text text) {
-        return ((text.origin().byteOrderMark() ? "\uFEFF" : "") + text.article().text()).getBytes(charset(text));
+        return (marked(text) + (text.origin().format() == Format.LINES ? "\n" : "")).getBytes(charset(text));
+    }
+
+    private static String marked(Document.Text text) {
+        return (text.origin().byteOrderMark() ? "\uFEFF" : "") + text.article().text();
     }
 
     static Charset charset(Document.Text text) {
@@ -197,7 +235,8 @@ public final class RemovedRecord {
     /** Returns the failure of an article that was read, with the rows and bytes that tables and the log pass through. */
     public static Document.Failed asFailure(Document.Text text, String reason) {
         Document.Origin origin = text.origin();
-        String source = origin.json().isPresent() ? Base64.getEncoder().encodeToString(source(text)) : "";
+        boolean isLine = origin.json().isPresent() || origin.format() == Format.LINES;
+        String source = isLine ? Base64.getEncoder().encodeToString(source(text)) : "";
         return new Document.Failed(text.id(), reason, source, origin.rows());
     }
 

@@ -22,9 +22,13 @@ import org.parasift.train.io.Charsets;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 
-/** Rebuilds the input of a cleaning run from its output and its log of {@link RemovedRecord}s. Not thread-safe. */
+/**
+ * Rebuilds the input of a cleaning run from its output and its log of {@link RemovedRecord}s. A record is passed on only if it
+ * matches the checksums in the log, or its lengths where the log has none. Not thread-safe.
+ */
 public final class Restorer {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String CHANGED = "a text that has changed since it was cleaned";
 
     private final BufferedReader lines;
     private final String logName;
@@ -67,7 +71,8 @@ public final class Restorer {
     /** Like {@link #fromFolder(Sink)}. If the sink replaces the cleaned files, those of omitted articles are checked too. */
     public void fromFolder(boolean inPlace, Sink sink) throws IOException {
         for (JsonNode record = next(); record != null; record = next()) {
-            if (isLost(record)) {
+            boolean untouched = inPlace && record.path("inPlace").asBoolean() && isFailure(record);
+            if (untouched || isLost(record)) {
                 continue;
             }
             String name = fileName(record);
@@ -98,7 +103,7 @@ public final class Restorer {
             rebuilds = false;
         }
         String complete = rebuilds ? line : RemovedRecord.withSource(line, original);
-        return RemovedRecord.withChecksums(complete, cleanedText.getBytes(StandardCharsets.UTF_8), original);
+        return RemovedRecord.withChecksums(complete, cleanedText, original);
     }
 
     /** Returns the name of a record's file, which must lie inside the folder. */
@@ -121,14 +126,11 @@ public final class Restorer {
             return content;
         }
         if (record.has("crc32c")) {
-            long checksum = RemovedRecord.checksum(content);
-            if (checksum == record.path("crc32c").path(0).asLong()) {
-                return ofCleaned(record, utf8(content));
-            }
-            if (checksum == record.path("crc32c").path(1).asLong()) {
+            if (!isCleaned(record, content) && isOriginal(record, content)) {
                 return content;
             }
-            throw new MalformedDataException(0, "it has changed since it was cleaned");
+            requireCleaned(record, content);
+            return verified(record, ofCleaned(record, utf8(content)));
         }
         try {
             return ofCleaned(record, utf8(content));
@@ -141,6 +143,28 @@ public final class Restorer {
         }
     }
 
+    private static boolean isCleaned(JsonNode record, byte[] content) {
+        return RemovedRecord.checksum(content) == record.path("crc32c").path(0).asLong();
+    }
+
+    private static boolean isOriginal(JsonNode record, byte[] content) {
+        return RemovedRecord.checksum(content) == record.path("crc32c").path(1).asLong();
+    }
+
+    /** An edit would go unnoticed, and be undone, wherever the log has a copy of the original. */
+    private static void requireCleaned(JsonNode record, byte[] content) {
+        if (record.has("crc32c") && !isCleaned(record, content)) {
+            throw new MalformedDataException(0, CHANGED);
+        }
+    }
+
+    private static byte[] verified(JsonNode record, byte[] restored) {
+        if (record.has("crc32c") && !isOriginal(record, restored)) {
+            throw new MalformedDataException(0, "a result that differs from the original");
+        }
+        return restored;
+    }
+
     private byte[] ofCleaned(JsonNode record, String kept) {
         // A copy of the original would silently undo any edit, so the length is compared where the log has it.
         if (record.has("source") && !isJson(record)) {
@@ -148,7 +172,7 @@ public final class Restorer {
                     kept,
                     record.path(record.has("written") ? "written" : "kept").asInt());
         }
-        return original(record, isJson(record) ? kept.replaceFirst("\n\\z", "") : kept);
+        return original(record, kept);
     }
 
     private static String utf8(byte[] content) {
@@ -167,14 +191,10 @@ public final class Restorer {
         try {
             for (JsonNode record = next(); record != null; record = next()) {
                 boolean table = record.has("written");
-                String text = isJson(record)
-                        ? object(kept)
-                        : chars(kept, record.path(table ? "written" : "kept").asInt());
-                if (text == null) {
-                    throw mismatch("the cleaned file has too few lines");
-                }
+                String text = isJson(record) ? objects(record, kept) : text(record, kept);
                 if ((record.has("source") && (table || isJson(record))) || !isLost(record)) {
-                    out.write("", original(record, text));
+                    requireCleaned(record, text.getBytes(StandardCharsets.UTF_8));
+                    out.write("", verified(record, original(record, text)));
                     if (record.has("incomplete")) {
                         onLost.accept(record.path("reason").asText());
                     }
@@ -187,6 +207,29 @@ public final class Restorer {
         } catch (MalformedDataException e) {
             throw mismatch(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Reads a record's rows, or its text as it was before {@link JoinedTexts} changed it. */
+    private static String text(JsonNode record, BufferedReader kept) throws IOException {
+        String mark = record.path("unmarked").asBoolean() ? "\uFEFF" : "";
+        int length = record.path(record.has("written") ? "written" : "kept").asInt();
+        if (chars(kept, record.path("gap").asInt()).chars().anyMatch(c -> c != '\n')) {
+            throw new MalformedDataException(0, CHANGED);
+        }
+        return mark + chars(kept, length - mark.length());
+    }
+
+    /** Reads a record's JSON objects, each with a line feed. */
+    private String objects(JsonNode record, BufferedReader kept) throws IOException {
+        StringBuilder objects = new StringBuilder();
+        for (int i = record.path("lines").asInt(1); i > 0; i--) {
+            String object = object(kept);
+            if (object == null) {
+                throw mismatch("the cleaned file has too few lines");
+            }
+            objects.append(object).append('\n');
+        }
+        return objects.toString();
     }
 
     /** Reads the next line of JSONL, or the next element of a {@link JsonArray}. */
@@ -216,7 +259,10 @@ public final class Restorer {
         if (record.has("cell")) {
             return encoded(OriginalText.ofRow(record, kept));
         }
-        return encoded(isJson(record) ? OriginalText.ofLine(record, kept) : OriginalText.of(record, kept));
+        String text = isJson(record)
+                ? OriginalText.ofLine(record, kept.endsWith("\n") ? kept.substring(0, kept.length() - 1) : kept)
+                : OriginalText.of(record, kept);
+        return encoded(record.has("at") ? text : text + record.path("lineEnd").asText());
     }
 
     private byte[] encoded(String original) {
@@ -236,9 +282,13 @@ public final class Restorer {
         return record.path("to").asText().equals("jsonl");
     }
 
+    private static boolean isFailure(JsonNode record) {
+        return record.path("status").asText().equals("error");
+    }
+
     /** Reports a record that cannot be restored because clean could not read it. */
     private boolean isLost(JsonNode record) {
-        boolean lost = record.path("status").asText().equals("error");
+        boolean lost = isFailure(record);
         if (lost) {
             onLost.accept(record.path("reason").asText());
         }
