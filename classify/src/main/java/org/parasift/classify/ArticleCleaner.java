@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.html.HtmlStrings;
 import org.parasift.classify.internal.text.ArticleIds;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -28,8 +29,7 @@ import org.parasift.text.ParagraphSplitter;
  * <ul>
  *   <li>The built-in cleaner also <strong>empties articles that are not about geopolitics</strong>. Call {@link #anyTopic()} to
  *       remove only boilerplate, or check {@link CleanedArticle#isDroppedAsOffTopic()}.
- *   <li>{@link #clean(String)} does not parse HTML. Parse a page with {@code ArticleIO.fromHtml} of {@code parasift-io}, and pass
- *       it to {@link #clean(WebPage)}.
+ *   <li>HTML requires {@code parasift-io}. Without it, {@link #clean(String)} refuses a string of HTML.
  *   <li>The model can remove story text by mistake. {@link #keep}, {@link #keepAtLeast} and {@link #dropThreshold} limit that.
  * </ul>
  *
@@ -83,18 +83,21 @@ public final class ArticleCleaner {
     }
 
     /**
-     * Cleans plain text or Markdown in which each non-blank line is a paragraph. The built-in model also handles missing and
-     * misplaced line breaks. HTML tags are kept; for a page, pass {@code ArticleIO.fromHtml(html)} to {@link #clean(WebPage)}.
+     * Cleans plain text, Markdown or HTML. Each non-blank line of text is a paragraph; the built-in model also handles missing
+     * and misplaced line breaks. HTML is read as in a table cell: a page by its markup, and a fragment by its visible text.
      *
      * @param text the whole article; blank text is returned unchanged
-     * @return the cleaned text, the removed spans and the outcome
+     * @return the cleaned text, the removed spans and the outcome; for HTML, offsets refer to the visible text
+     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
      */
     public CleanedArticle clean(String text) {
-        return clean(ParagraphSplitter.split("", text));
+        return HtmlStrings.page(text)
+                .map(this::clean)
+                .orElseGet(() -> clean(ParagraphSplitter.split("", HtmlStrings.text(text))));
     }
 
     /**
-     * Cleans an article that is already split into paragraphs.
+     * Cleans an article that is already split into paragraphs. Any tags in it are ordinary text.
      *
      * @param article the article
      * @return the cleaned text, the removed spans and the outcome

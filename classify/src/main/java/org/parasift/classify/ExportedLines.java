@@ -49,7 +49,7 @@ record ExportedLines(Article article, ParagraphClassifier classifier, IntPredica
     private ExportedLine predict(RuledLine line, int number, int offset) {
         int index = article.paragraphs().size() + number;
         Paragraph place = new Paragraph(index, index, offset, offset);
-        Verdict own = classifier.classifyText(line.text());
+        Verdict own = classifier.classifyPlainText(line.text());
         Verdict placed = new Verdict(place, own.label(), own.probability(), own.decision(), own.probabilities());
         Model model = classifier.model();
         List<String> dropLabels = model.labelRules().dropLabels(model.policy());

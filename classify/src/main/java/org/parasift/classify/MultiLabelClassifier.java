@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import org.parasift.classify.internal.html.HtmlStrings;
 import org.parasift.classify.internal.multilabel.MultiLabelModel;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.text.Article;
 
 /**
  * Assigns any number of labels to a text, with a model from {@code parasift train --multi-label}. Each label has its own
@@ -80,13 +82,24 @@ public final class MultiLabelClassifier {
     }
 
     /**
-     * Predicts the labels of a text.
+     * Predicts the labels of a text. HTML is converted to its visible text, as in training.
      *
      * @param text the whole text; line breaks have no special meaning
      * @return the labels that apply, and the probabilities of all labels
+     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
      */
     public MultiLabelPrediction predict(String text) {
-        return new MultiLabelPrediction(model, model.scores(text));
+        return new MultiLabelPrediction(model, model.scores(HtmlStrings.text(text)));
+    }
+
+    /**
+     * Predicts the labels of the whole text of an article. Any tags in it are ordinary text.
+     *
+     * @param article the article
+     * @return the labels that apply, and the probabilities of all labels
+     */
+    public MultiLabelPrediction predict(Article article) {
+        return new MultiLabelPrediction(model, model.scores(article.text()));
     }
 
     /**
@@ -95,9 +108,25 @@ public final class MultiLabelClassifier {
      * @param text the whole text
      * @param label the label
      * @return the contributions, starting with the bias; summed in this order, they equal the label's log-odds before calibration
-     * @throws IllegalArgumentException if the model has no such label
+     * @throws IllegalArgumentException if the model has no such label, or the text is HTML and {@code parasift-io} is absent
      */
     public List<Reason> explain(String text, String label) {
+        return reasons(HtmlStrings.text(text), label);
+    }
+
+    /**
+     * Explains the probability that {@link #predict(Article)} gives one label.
+     *
+     * @param article the article
+     * @param label the label
+     * @return the contributions, as for {@link #explain(String, String)}
+     * @throws IllegalArgumentException if the model has no such label
+     */
+    public List<Reason> explain(Article article, String label) {
+        return reasons(article.text(), label);
+    }
+
+    private List<Reason> reasons(String text, String label) {
         int index = Collections.binarySearch(model.labels(), label);
         if (index < 0) {
             throw new IllegalArgumentException("the model has no label '" + label + "'");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleAnalysis.Results;
+import org.parasift.classify.internal.html.HtmlStrings;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.pass.SingleTextPass;
@@ -445,13 +446,33 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Classifies a single text. With a linear model, a blank text, or one with only unknown words, gets the model's prior and
-     * is never dropped.
+     * Classifies a single text. HTML is converted to its visible text, as in training. A blank text gets an empty label and
+     * probabilities of 0. With a linear model, a text with only unknown words gets the model's prior. Neither is dropped.
      *
      * @param text the text, treated as one paragraph
      * @return the prediction
+     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
      */
     public Verdict classifyText(String text) {
+        return classifyPlainText(HtmlStrings.text(text));
+    }
+
+    /**
+     * Classifies the whole text of an article as {@link #classifyText(String)} does. Any tags in it are ordinary text.
+     *
+     * @param article the article, treated as one paragraph
+     * @return the prediction
+     */
+    public Verdict classifyText(Article article) {
+        return classifyPlainText(article.text());
+    }
+
+    Verdict classifyPlainText(String text) {
+        if (ParagraphSplitter.trim(text).isEmpty()) {
+            Probabilities none =
+                    new Probabilities(model.labels(), new double[model.labels().size()]);
+            return new Verdict(new Paragraph(0, 0, 0, text.length()), "", 0, Decision.KEEP, none);
+        }
         return analyzers.use(analyzer -> {
             UnitTable table = analyzeText(analyzer, text);
             // A line of nothing but Markdown syntax has no unit.
@@ -461,8 +482,7 @@ public final class ParagraphClassifier {
     }
 
     private UnitTable analyzeText(Analyzer analyzer, String text) {
-        if (model.singleTexts().isPresent()
-                && !ParagraphSplitter.split("", text).paragraphs().isEmpty()) {
+        if (model.singleTexts().isPresent()) {
             return analyzer.analyze(Article.of("", List.of(text)), settings); // as training reads it
         }
         if (model.pipeline().generation().readsOneLineAsArticle()) {

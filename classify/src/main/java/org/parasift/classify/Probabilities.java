@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Holds one probability per label of a model. The values sum to 1. Immutable. */
+/** Holds one probability per label of a model. The values sum to 1, or are all 0 for a blank text. Immutable. */
 public final class Probabilities {
     private final List<String> labels;
     private final double[] values;

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import org.parasift.classify.internal.html.HtmlStrings;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.unit.ArticleSettings;
@@ -37,16 +38,17 @@ public final class Session {
     }
 
     /**
-     * Opens a text as an article of one paragraph.
+     * Opens a text as an article of one paragraph. HTML is converted to its visible text, as in training.
      *
      * @param text the text, which may be blank
+     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
      */
     public void open(String text) {
-        analyzer.analyze(text, settings);
+        analyzer.analyze(HtmlStrings.text(text), settings);
     }
 
     /**
-     * Opens a range of characters as an article of one paragraph.
+     * Opens a range of characters as an article of one paragraph. Any tags in it are ordinary text.
      *
      * @param text the characters
      * @param from the start, inclusive

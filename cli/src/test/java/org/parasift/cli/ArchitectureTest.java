@@ -40,6 +40,7 @@ import org.parasift.classify.RunSmoothing;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.unit.Pass;
 import org.parasift.cli.command.Verbs;
@@ -79,7 +80,8 @@ class ArchitectureTest {
         RunSmoothing.class,
         Template.class,
         Topic.class,
-        Verdict.class
+        Verdict.class,
+        WebPage.class
     };
 
     /** The only types of the package {@code train} that the options and the details of a run may use. */

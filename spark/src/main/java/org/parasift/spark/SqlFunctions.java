@@ -44,9 +44,10 @@ public final class SqlFunctions {
                 StageCoverage.none(spark));
     }
 
-    /** Registers the functions with a model, which classifies web pages by their text. */
+    /** Registers the functions with a model, which classifies web pages by their markup if it {@linkplain Model#usesMarkup uses markup}. */
     public static void register(SparkSession spark, Model model) {
-        register(spark, SharedModel.of(model, MarkupChoice.TEXT_ONLY, spark), StageCoverage.none(spark));
+        MarkupChoice pages = model.usesMarkup() ? MarkupChoice.builtIn(false) : MarkupChoice.TEXT_ONLY;
+        register(spark, SharedModel.of(model, pages, spark), StageCoverage.none(spark));
     }
 
     /** Spark allows one number of arguments per name, so the variants with a site have their own names. */

@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.parasift.text.Article;
 import org.parasift.train.io.Notices;
 
 /**
@@ -175,6 +176,11 @@ public final class MultiLabelCorpus {
     /** Returns a text, in the order of {@link Corpus#counted()}. */
     public String text(int index) {
         return rows.get(index).text();
+    }
+
+    /** Returns a text as an article, which a classifier reads without converting HTML a second time. */
+    public Article article(int index) {
+        return Article.of(rows.get(index).article().id(), List.of(text(index)));
     }
 
     /** Returns the labels of a text, sorted. */

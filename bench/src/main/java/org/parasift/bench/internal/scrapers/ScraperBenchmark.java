@@ -88,7 +88,7 @@ public final class ScraperBenchmark {
             Counts before = counter.count(text);
             if (before.story() >= Retention.LEAST_STORY) {
                 // Parasift gets the text as the clean command reads it from a JSON field.
-                String field = HtmlText.ofValue(text);
+                Article field = ParagraphSplitter.split("", HtmlText.ofValue(text));
                 Counts cleaned = counter.count(anyTopic.clean(field).text());
                 Relevance relevance = !relevant
                         ? Relevance.NONE

@@ -106,7 +106,7 @@ sealed interface TextPredictor {
 
         @Override
         public PredictedRows.Result predict(Document.Text text) {
-            return result(text.configure(classifier).classifyText(text.article().text()));
+            return result(text.configure(classifier).classifyText(text.article()));
         }
 
         @Override
@@ -117,7 +117,9 @@ sealed interface TextPredictor {
         }
 
         private static PredictedRows.Result result(Verdict verdict) {
-            return new PredictedRows.Result(List.of(verdict.label()), verdict::probability);
+            return verdict.label().isEmpty()
+                    ? PredictedRows.Result.NONE
+                    : new PredictedRows.Result(List.of(verdict.label()), verdict::probability);
         }
     }
 
@@ -144,7 +146,7 @@ sealed interface TextPredictor {
 
         @Override
         public PredictedRows.Result predict(Document.Text text) {
-            MultiLabelPrediction prediction = classifier.predict(text.article().text());
+            MultiLabelPrediction prediction = classifier.predict(text.article());
             return new PredictedRows.Result(prediction.labels(), prediction::probability);
         }
     }

@@ -161,7 +161,7 @@ public final class EvaluateCommand extends BaseCommand {
         EncoderMessages.encode(console, classifier.recipe(), corpus.texts());
         List<MultiLabelPrediction> predictions = IntStream.range(0, corpus.size())
                 .parallel()
-                .mapToObj(i -> classifier.predict(corpus.text(i)))
+                .mapToObj(i -> classifier.predict(corpus.article(i)))
                 .toList();
         MultiLabelScores scores = MultiLabelScores.of(
                 IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList(),

@@ -9,6 +9,7 @@ import org.parasift.classify.Reason;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.io.document.Document;
+import org.parasift.text.Article;
 
 /**
  * Explains the predictions of a multi-label model, label by label.
@@ -17,15 +18,15 @@ import org.parasift.io.document.Document;
  */
 public record LabelExplanations(MultiLabelClassifier classifier, List<String> requested, ContributionList list) {
     public String of(Document.Text document) {
-        String text = document.article().text();
-        MultiLabelPrediction prediction = classifier.predict(text);
-        StringBuilder out = new StringBuilder(document.id() + ": " + text + "\n");
+        Article article = document.article();
+        MultiLabelPrediction prediction = classifier.predict(article);
+        StringBuilder out = new StringBuilder(document.id() + ": " + article.text() + "\n");
         out.append("labels: " + (prediction.labels().isEmpty() ? "none" : String.join("; ", prediction.labels())));
         out.append(" (" + MultiLabelText.rule(classifier) + ")\n\n");
         for (String label : labelsToExplain(prediction)) {
             out.append(label + ", probability " + Figures.probability(prediction.probability(label))
                     + (prediction.labels().contains(label) ? "; predicted\n" : "; not predicted\n"));
-            List<Reason> reasons = classifier.explain(text, label);
+            List<Reason> reasons = classifier.explain(article, label);
             List<Reason> strongestFirst = reasons.stream()
                     .sorted(Comparator.comparingDouble((Reason reason) -> -Math.abs(reason.contribution()))
                             .thenComparing(Reason::feature))

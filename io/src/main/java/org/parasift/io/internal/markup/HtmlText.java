@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Attributes;
@@ -18,9 +17,9 @@ import org.jsoup.parser.Tag;
 import org.jsoup.select.NodeFilter;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.html.HtmlCheck;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markdown.OutlineBuilder;
-import org.parasift.text.ParagraphSplitter;
 
 /**
  * Extracts the visible text of HTML: one line per block, with an empty line between blocks. Preformatted text keeps its
@@ -36,14 +35,7 @@ public final class HtmlText {
 
     private static final Pattern BLOCK = Pattern.compile("(?i)display\\s*:\\s*(block|flex|grid|table|list-item)");
 
-    /** A tag that nobody writes in prose. */
-    private static final Pattern TAG =
-            Pattern.compile("(?i)</(p|div|section|article|h[1-6]|[uod]l|li|blockquote|figure|table"
-                    + "|a|b|i|u|em|strong|span|font|small|su[bp]|cite|q|code|pre|center)\\s*>|<[bh]r\\s*/?>");
-
     private static final Pattern BLOCKS = Pattern.compile("(?i)</(p|div)\\s*>");
-
-    private static final Pattern DOCUMENT = Pattern.compile("(?i)<(!doctype\\s+html|(html|head|body)[\\s>])");
 
     private static final int HEAD = 4096;
 
@@ -118,7 +110,7 @@ public final class HtmlText {
             // Templates often escape HTML that is already escaped.
             String plain = Parser.unescapeEntities(Parser.unescapeEntities(declared.body(), true), true);
             PageData.Rest rest = new PageData(shown.text.text(), notices)
-                    .rest(page, hasTag(plain) ? ofFragment(plain) : plain, declared.headline());
+                    .rest(page, HtmlCheck.hasTag(plain) ? ofFragment(plain) : plain, declared.headline());
             if (rest.text().isEmpty()) {
                 return shown;
             }
@@ -161,12 +153,10 @@ public final class HtmlText {
      * it is, and does not make a value HTML.
      */
     public static String ofValue(String value) {
-        if (isPage(value)) {
-            return of(value);
+        if (!HtmlCheck.isHtml(value)) {
+            return value;
         }
-        return hasTag(value)
-                ? LiteralText.convert(value, isAllHtml(value), masked -> hasTag(masked) ? ofFragment(masked) : masked)
-                : value;
+        return isPage(value) ? of(value) : LiteralText.convert(value, isAllHtml(value), HtmlText::ofFragment);
     }
 
     /** Returns whether a value has blocks, and tags at its start and in its last line, unlike text with a stray tag. */
@@ -187,7 +177,7 @@ public final class HtmlText {
      * stray tag has none.
      */
     public static Optional<Outline> outlineOfFragment(String value, String text) {
-        if (text.equals(value) || !hasTag(value) || (!isAllHtml(value) && LiteralText.isMarkdown(value))) {
+        if (text.equals(value) || !HtmlCheck.isHtml(value) || (!isAllHtml(value) && LiteralText.isMarkdown(value))) {
             return Optional.empty();
         }
         Lines lines = readFragment(LiteralText.withEscapedBrackets(value, isAllHtml(value)), true);
@@ -201,26 +191,7 @@ public final class HtmlText {
 
     /** Returns whether a value is a complete HTML document rather than text or a fragment. */
     public static boolean isPage(String value) {
-        int tag = value.indexOf('<');
-        return tag >= 0
-                && tag < HEAD
-                && ParagraphSplitter.trim(value.substring(0, tag)).isEmpty()
-                && DOCUMENT.matcher(value)
-                        .region(tag, Math.min(HEAD, value.length()))
-                        .find();
-    }
-
-    /** Tries the pattern only where a tag can start; a search would try it at every character. */
-    private static boolean hasTag(String value) {
-        int at = value.indexOf('<');
-        if (at < 0) {
-            return false;
-        }
-        Matcher tag = TAG.matcher(value);
-        while (at >= 0 && !tag.region(at, value.length()).lookingAt()) {
-            at = value.indexOf('<', at + 1);
-        }
-        return at >= 0;
+        return HtmlCheck.isPage(value);
     }
 
     /** Returns whether any element may be self-closing, as in XML. */

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jsoup.parser.Tag;
+import org.parasift.classify.internal.html.MarkdownLiterals;
 
 /**
  * Protects the parts of a value that are not HTML while its tags are converted.
@@ -41,19 +42,6 @@ final class LiteralText {
 
     private static final Pattern BLOCK_END = Pattern.compile("(?i)</(p|div)>");
 
-    private static final Pattern LINE = Pattern.compile("[^\\r\\n]++");
-
-    /** Tildes do not count, because a row of them is a common separator in plain text. */
-    private static final Pattern FENCE = Pattern.compile("[ \\t]*+(`{3,}+)([\\w +#.-]*+)");
-
-    private static final Pattern DELIMITER_ROW = Pattern.compile("(?=[^|]*+\\|)(?=.*--)[-|: \\t]++");
-    private static final Pattern BREAK = Pattern.compile("(?i)<br\\s*+/?>");
-
-    /** Wire services open quotations with backticks, so a code span must not touch a word or another backtick. */
-    private static final Pattern INLINE = Pattern.compile("(?<![`\\w])`[^`\\s][^`]*+`(?![`\\w])"
-            + "|\\]\\([^\\s()<>\\]]++\\)"
-            + "|^[ \\t]++(?=(?:[-*+]|\\d{1,9}[.)]) )");
-
     /** A heading, list item, quotation, table row or fence, bold text, or a link. */
     private static final Pattern MARKDOWN =
             Pattern.compile("(?m)^(?:#{1,6} |[-*>|] |```)|\\*\\*\\w|\\]\\((?:https?:|/)");
@@ -78,7 +66,7 @@ final class LiteralText {
         }
         LiteralText text = new LiteralText(value);
         if (!html) {
-            text.markMarkdown();
+            text.literal.or(MarkdownLiterals.in(value));
         }
         text.markBrackets(html || text.hasManyBlocks());
         return text.literal.isEmpty() ? conversion.apply(value) : restore(conversion.apply(text.masked()));
@@ -113,43 +101,6 @@ final class LiteralText {
 
     private static boolean isPlaceholder(int c) {
         return c >= FIRST_PLACEHOLDER && c < FIRST_PLACEHOLDER + SPECIAL.length();
-    }
-
-    private void markMarkdown() {
-        Matcher fence = FENCE.matcher(value);
-        Matcher delimiterRow = DELIMITER_ROW.matcher(value);
-        String openFence = "";
-        int codeStart = 0;
-        int previousStart = 0;
-        int previousEnd = 0;
-        boolean inTable = false;
-        for (Matcher line = LINE.matcher(value); line.find(); ) {
-            boolean isFence = fence.region(line.start(), line.end()).matches();
-            if (isFence && openFence.isEmpty()) {
-                openFence = fence.group(1);
-                codeStart = line.start();
-            } else if (isFence
-                    && fence.group(1).startsWith(openFence)
-                    && fence.group(2).isBlank()) {
-                literal.set(codeStart, line.end());
-                openFence = "";
-            }
-            if (delimiterRow.region(line.start(), line.end()).matches()) {
-                mark(BREAK, previousStart, previousEnd);
-                inTable = true;
-            }
-            inTable &= line.group().contains("|");
-            if (inTable) {
-                mark(BREAK, line.start(), line.end());
-            }
-            mark(INLINE, line.start(), line.end());
-            previousStart = line.start();
-            previousEnd = line.end();
-        }
-    }
-
-    private void mark(Pattern pattern, int start, int end) {
-        pattern.matcher(value).region(start, end).results().forEach(match -> literal.set(match.start(), match.end()));
     }
 
     private boolean hasManyBlocks() {

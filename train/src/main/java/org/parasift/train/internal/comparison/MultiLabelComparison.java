@@ -112,7 +112,7 @@ public final class MultiLabelComparison {
         return IntStream.range(0, corpus.size())
                 .parallel()
                 .mapToObj(text -> {
-                    MultiLabelPrediction prediction = model.predict(corpus.text(text));
+                    MultiLabelPrediction prediction = model.predict(corpus.article(text));
                     Set<String> actual = Set.copyOf(corpus.labels(text));
                     long correct = prediction.labels().stream()
                             .filter(actual::contains)

@@ -10,6 +10,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.text.ParagraphSplitter;
 
 /**
  * One side of a comparison. A text model is combined with the built-in markup model and vice versa, as it would be if it
@@ -62,7 +63,10 @@ public final class ComparedModel {
 
     /** Returns what {@code clean --any-topic} leaves of the text in a JSON field. */
     String clean(String field) {
-        return cleaner().anyTopic().clean(HtmlText.ofValue(field)).text();
+        return cleaner()
+                .anyTopic()
+                .clean(ParagraphSplitter.split("", HtmlText.ofValue(field)))
+                .text();
     }
 
     /** Deserializes a new copy of the model. */

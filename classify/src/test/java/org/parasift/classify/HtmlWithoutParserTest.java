@@ -1,0 +1,51 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.text.ParagraphSplitter;
+
+/** The tests of this module run without {@code parasift-io}. */
+class HtmlWithoutParserTest {
+    private final ParagraphClassifier classifier = ParagraphClassifier.builtIn().anyTopic();
+    private final ArticleCleaner cleaner = ArticleCleaner.of(classifier).keepAtLeast(1);
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<!DOCTYPE html><title>Talks</title>The talks resumed.",
+                "<p>The talks resumed.</p>",
+                "The talks resumed.<br>Both sides attended.",
+                "Type `ls` | <b>now</b>"
+            })
+    void htmlIsRefusedUnlessItIsPassedAsAnArticle(String html) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> cleaner.clean(html))
+                .withMessageContaining("ArticleIO.fromHtml");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> classifier.classifyText(html))
+                .withMessageContaining("ArticleIO.fromHtml");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> classifier.session().open(html))
+                .withMessageContaining("ArticleIO.fromHtml");
+
+        assertThat(cleaner.clean(ParagraphSplitter.split("", html)).text()).isEqualTo(html);
+        assertThat(classifier.classifyText(ParagraphSplitter.split("", html)).label())
+                .isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Growth was <2% and x<y, said <name withheld> <desk@news.example>.",
+                "Close it with `</p>` or `<br>`.",
+                "The page reads:\n```html\n<p>Hello</p>\n```\nThat is all.",
+                "| Day | Hours |\n|---|---|\n| Monday | closed<br>all day |"
+            })
+    void bracketsAndMarkdownCodeAreText(String text) {
+        assertThat(cleaner.clean(text).text()).isEqualTo(text);
+        assertThat(classifier.classifyText(text)).isEqualTo(classifier.classifyText(ParagraphSplitter.split("", text)));
+    }
+}
