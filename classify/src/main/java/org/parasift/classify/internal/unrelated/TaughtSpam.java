@@ -2,13 +2,7 @@ package org.parasift.classify.internal.unrelated;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -35,15 +29,11 @@ public final class TaughtSpam {
     /** Two words. If a paragraph or a row has more features than the other, those may be a sentence of the story. */
     private static final int MOST_FURTHER_FEATURES = 4;
 
-    /** Bounds the time for a paragraph. A feature of more examples says little about which one is closest. */
-    private static final int MOST_EXAMPLES = 32;
-
     /** A label such as "Read more:", and the headline behind it. */
     private static final Pattern LABELLED = Pattern.compile("[^:|]{1,30}[:|] +(.+)");
 
     private final List<Example> examples;
-    private final BitSet features = new BitSet();
-    private final Map<Integer, List<Integer>> examplesByFeature = new HashMap<>();
+    private final SimilarRows index;
 
     /**
      * A row, or the part of a row that may be story text on its own.
@@ -51,23 +41,11 @@ public final class TaughtSpam {
      * @param features the rows of its word pairs, in ascending order
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Example(int[] features, boolean isSpam) {
-        double similarity(int common, int[] text) {
-            return (double) common / (features.length + text.length - common);
-        }
-    }
+    private record Example(int[] features, boolean isSpam) {}
 
     private TaughtSpam(List<Example> examples) {
         this.examples = examples;
-        for (int example = 0; example < examples.size(); example++) {
-            for (int feature : examples.get(example).features) {
-                features.set(feature);
-                List<Integer> own = examplesByFeature.computeIfAbsent(feature, key -> new ArrayList<>());
-                if (own.size() < MOST_EXAMPLES) {
-                    own.add(example);
-                }
-            }
-        }
+        this.index = new SimilarRows(examples.stream().map(Example::features).toList(), UNRELATED);
     }
 
     /** Returns a copy with further spam rows. It omits every row, new or old, that is a close variant of a story row. */
@@ -114,40 +92,21 @@ public final class TaughtSpam {
     private boolean mayBeSimilar(WordPairs pairs) {
         int known = 0;
         for (int i = 0; i < pairs.size(); i++) {
-            known += features.get(pairs.row(i)) ? 1 : 0;
+            known += index.has(pairs.row(i)) ? 1 : 0;
         }
         return known > UNRELATED * pairs.size();
     }
 
     /** Returns the similarity of some features to the closest example, or 0 unless that is spam of about their length. */
     private double similarity(int[] text) {
-        Example closest = closest(text);
-        if (!closest.isSpam || Math.abs(closest.features.length - text.length) > MOST_FURTHER_FEATURES) {
+        int found = index.closest(text);
+        if (found < 0) {
             return 0;
         }
-        int common = 0;
-        for (int feature : closest.features) {
-            common += Arrays.binarySearch(text, feature) >= 0 ? 1 : 0;
-        }
-        return closest.similarity(common, text);
-    }
-
-    private Example closest(int[] text) {
-        SortedMap<Integer, Integer> shared = new TreeMap<>();
-        for (int feature : text) {
-            examplesByFeature.getOrDefault(feature, List.of()).forEach(own -> shared.merge(own, 1, Integer::sum));
-        }
-        Example closest = new Example(text, false);
-        double highest = 0;
-        for (Map.Entry<Integer, Integer> candidate : shared.entrySet()) {
-            Example example = examples.get(candidate.getKey());
-            double similarity = example.similarity(candidate.getValue(), text);
-            if (similarity > highest) {
-                highest = similarity;
-                closest = example;
-            }
-        }
-        return closest;
+        Example closest = examples.get(found);
+        return closest.isSpam && Math.abs(closest.features.length - text.length) <= MOST_FURTHER_FEATURES
+                ? SimilarRows.similarity(closest.features, text)
+                : 0;
     }
 
     void write(ModelWriter to) throws IOException {
