@@ -1,11 +1,14 @@
 package org.parasift.train.fit;
 
+import com.oracle.labs.mlrg.olcut.config.Config;
 import com.oracle.labs.mlrg.olcut.config.ConfigurationData;
 import com.oracle.labs.mlrg.olcut.config.ConfigurationManager;
+import com.oracle.labs.mlrg.olcut.config.PropertySheet;
 import com.oracle.labs.mlrg.olcut.config.json.JsonConfigFactory;
 import com.oracle.labs.mlrg.olcut.config.property.ListProperty;
 import com.oracle.labs.mlrg.olcut.config.property.Property;
 import com.oracle.labs.mlrg.olcut.config.property.SimpleProperty;
+import java.lang.reflect.Field;
 import java.net.MalformedURLException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,13 +171,29 @@ public final class TrainerConfig {
         try {
             // A trainer from a program serves all folds, and its random numbers depend on its earlier calls.
             synchronized (trainer) {
-                if (trainer.getInvocationCount() != 0) {
-                    trainer.setInvocationCount(0);
-                }
+                reset(trainer);
                 return trainer.train(dataset);
             }
         } catch (RuntimeException e) {
             throw failure(file, "training failed", e, "a classification trainer and settings that suit the data");
+        }
+    }
+
+    /** Resets the invocation counts of a trainer and of those that it wraps. An ensemble has no method for its members'. */
+    private static void reset(Trainer<?> trainer) {
+        if (trainer.getInvocationCount() != 0) {
+            trainer.setInvocationCount(0);
+        }
+        for (Field field : PropertySheet.getAllFields(trainer.getClass())) {
+            try {
+                if (field.isAnnotationPresent(Config.class)
+                        && field.trySetAccessible()
+                        && field.get(trainer) instanceof Trainer<?> inner) {
+                    reset(inner);
+                }
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(field + " was made accessible", e);
+            }
         }
     }
 
