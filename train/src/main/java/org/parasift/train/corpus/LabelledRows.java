@@ -67,6 +67,9 @@ final class LabelledRows {
 
     long replaced;
 
+    /** Whether {@code NA} is a label, because the others are {@link Regions}. */
+    private boolean naIsRegion;
+
     /** What a file holds. */
     enum Kind {
         /** Texts with one label each. */
@@ -129,11 +132,18 @@ final class LabelledRows {
         Map<String, Example.Metadata> metadata = new HashMap<>();
         Set<Long> accepted = new HashSet<>();
         List<LineLabels> lists = new ArrayList<>();
+        Set<String> otherLabels = new HashSet<>();
+        // Only all the other labels show what NA means, so the texts from the first NA on wait for the end.
+        List<Runnable> waiting = new ArrayList<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
             inArticles = reader.inArticles();
             if (!record.wrong().isEmpty() && !inArticles) {
                 fail(new MalformedDataException(record.line(), record.wrong()));
                 continue;
+            }
+            String cell = record.text(Field.LABEL).strip();
+            if (!cell.isEmpty() && !MISSING.contains(cell)) {
+                otherLabels.add(cell);
             }
             boolean nowhere = inArticles
                     && !inOrder
@@ -149,11 +159,16 @@ final class LabelledRows {
                 metadata.computeIfAbsent(record.text(Field.ARTICLE), id -> metadata(id, reader, Optional.empty()));
             } else {
                 Example.Metadata own = metadata(record.text(Field.ID), reader, record.json());
-                if (add(record, Integer.toString(rows.size() + 1), 0, own) && kind == Kind.TEXTS) {
-                    LineLabels.of(record, own).ifPresent(lists::add);
+                DataRecord text = record;
+                if (waiting.isEmpty() && !cell.equals(Regions.NA)) {
+                    addText(text, own, lists);
+                } else {
+                    waiting.add(() -> addText(text, own, lists));
                 }
             }
         }
+        naIsRegion = Regions.areMostOf(otherLabels);
+        waiting.forEach(Runnable::run);
         if (lists.size() == rows.size() && LineLabels.areOfLines(lists)) {
             splitIntoLines(lists);
         }
@@ -164,6 +179,12 @@ final class LabelledRows {
                 Example.Metadata ofRow = own.accepted(accepted.contains(record.number()));
                 paragraph += add(record, article.article(), paragraph, ofRow) ? 1 : 0;
             }
+        }
+    }
+
+    private void addText(DataRecord record, Example.Metadata metadata, List<LineLabels> lists) {
+        if (add(record, Integer.toString(rows.size() + 1), 0, metadata) && kind == Kind.TEXTS) {
+            LineLabels.of(record, metadata).ifPresent(lists::add);
         }
     }
 
@@ -256,7 +277,7 @@ final class LabelledRows {
             }
             return "";
         }
-        boolean missing = scores.isEmpty() && MISSING.contains(label) && !options.naIsLabel();
+        boolean missing = scores.isEmpty() && isMissing(label);
         if (needed && (missing || label.isEmpty())) {
             String expected = "a label in column " + quote(columns.label());
             if (scores.filter(own -> !own.isUnknown()).isPresent()) {
@@ -275,6 +296,10 @@ final class LabelledRows {
             }
         }
         return missing ? "" : label;
+    }
+
+    private boolean isMissing(String label) {
+        return MISSING.contains(label) && !options.naIsLabel() && !(naIsRegion && label.equals(Regions.NA));
     }
 
     /** Returns the label that applies, or an empty string. For multi-label data, returns all as a JSON list. */
