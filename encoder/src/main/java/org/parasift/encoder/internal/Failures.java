@@ -7,7 +7,9 @@ import org.parasift.features.internal.encoder.EncoderException;
 /** Words the errors about an encoder's files. */
 final class Failures {
     private static final String EXAMPLE = "HF_HUB_DISABLE_TELEMETRY=1 hf download Xenova/all-MiniLM-L6-v2"
-            + " '*.json' 'onnx/model.onnx*' --local-dir all-MiniLM-L6-v2";
+            + " onnx/model.onnx --local-dir all-MiniLM-L6-v2"
+            + " && HF_HUB_DISABLE_TELEMETRY=1 hf download sentence-transformers/all-MiniLM-L6-v2"
+            + " --include '*.json' --local-dir all-MiniLM-L6-v2";
 
     private Failures() {}
 

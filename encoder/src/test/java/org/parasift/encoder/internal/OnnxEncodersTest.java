@@ -190,7 +190,7 @@ class OnnxEncodersTest {
     @ValueSource(strings = {"tokenizer.json", "onnx/model.onnx"})
     void aMissingFileGetsTheDownloadCommand(String file) throws IOException {
         Files.delete(folder.resolve(file));
-        assertRefused("hf download Xenova/all-MiniLM-L6-v2 '*.json' 'onnx/model.onnx*' --local-dir");
+        assertRefused("hf download Xenova/all-MiniLM-L6-v2 onnx/model.onnx --local-dir");
     }
 
     @Test
