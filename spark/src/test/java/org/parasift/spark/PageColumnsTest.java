@@ -11,6 +11,8 @@ import org.apache.spark.sql.Row;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
 
 /** Web pages get the markup model and their declared metadata on Spark. */
 @Tag("slow")
@@ -30,6 +32,26 @@ class PageColumnsTest {
         assertThat(row.<String>getAs("cleaned").strip()).isEqualTo(STORY);
         assertThat(row.<String>getAs("title")).isEqualTo("Le port rouvre");
         assertThat(row.<String>getAs("author")).isNull();
+    }
+
+    @Test
+    void theFunctionsUseMarkupIfTheModelDoes() {
+        Model textOnly = ParagraphClassifier.builtIn().model();
+        SqlFunctions.register(Local.SPARK);
+        String byMarkup = predictions();
+
+        SqlFunctions.register(Local.SPARK, textOnly.withBuiltInMarkup());
+        assertThat(predictions()).isEqualTo(byMarkup);
+        SqlFunctions.register(Local.SPARK, textOnly);
+        assertThat(predictions()).isNotEqualTo(byMarkup);
+    }
+
+    private static String predictions() {
+        return Local.SPARK
+                .createDataset(List.of(PAGE), Encoders.STRING())
+                .selectExpr("to_json(parasift_classify(value))")
+                .first()
+                .getString(0);
     }
 
     @Test
