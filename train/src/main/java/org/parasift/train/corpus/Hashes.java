@@ -5,19 +5,32 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import org.parasift.features.hash.FeatureKeys;
 
-/** SHA-256 hashes that identify input data. */
+/** Hashes that identify input data. */
 public final class Hashes {
     private Hashes() {}
 
-    /** Returns the hash in hexadecimal. */
+    /** Returns the SHA-256 hash in hexadecimal. */
     public static String sha256(byte[] bytes) {
         return HexFormat.of().formatHex(digest(bytes));
     }
 
-    /** Returns the hash as bytes. */
+    /** Returns the SHA-256 hash as bytes. */
     public static byte[] digest(byte[] bytes) {
         return sha256().digest(bytes);
+    }
+
+    /** Returns a hash of a text that ignores case and whitespace. Stored models depend on it. */
+    public static long ofText(String text) {
+        long hash = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c > ' ' && !Character.isSpaceChar(c)) {
+                hash = FeatureKeys.mix(hash, Character.toLowerCase(c));
+            }
+        }
+        return hash;
     }
 
     /** Returns the hexadecimal SHA-256 hash of everything read from a stream. Call it only once. */

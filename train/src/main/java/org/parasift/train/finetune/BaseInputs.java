@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.FineTuningInputs;
@@ -23,6 +25,7 @@ import org.parasift.features.FeatureNames;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.StrongestFeatures;
 
 /** Extracts the scores and features that a base model gives labelled articles. Thread-safe. */
 final class BaseInputs {
@@ -81,25 +84,24 @@ final class BaseInputs {
                 !base.judgesSubject() || classifier.language(first.article()).equals("en"));
     }
 
-    /** Finds readable names for the highest-weighted features. */
+    /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */
     Map<Long, String> names(Model model, List<List<Example>> articles) {
+        List<Example> rows = articles.stream().flatMap(List::stream).toList();
+        LongPredicate nameable = StrongestFeatures.nameable(rows, row -> keys(rows.get(row)));
         Set<Long> wanted = IntStream.range(0, model.size())
+                .filter(row -> nameable.test(model.key(row)))
                 .boxed()
                 .sorted(Comparator.comparingDouble(row -> -Math.abs(model.weight(row, 1))))
                 .limit(NAMED)
                 .map(model::key)
                 .collect(Collectors.toCollection(HashSet::new));
-        Map<Long, String> names = new TreeMap<>(base.names());
-        names.keySet().retainAll(wanted);
-        wanted.removeAll(names.keySet());
+        Map<Long, String> names = new TreeMap<>();
         FeatureExtractor extractor = base.recipe().compile(base.knowledge());
         Page page = new Page();
         for (List<Example> article : articles) {
             page.open(article.get(0).article(), extractor.tokenizer());
-            Map<Integer, TrainingRow.Input> inputs = extract(article).inputs();
             for (Example row : article) {
-                TrainingRow.Input input = inputs.get(row.paragraph());
-                if (input != null && Arrays.stream(input.keys()).anyMatch(wanted::contains)) {
+                if (keys(row).anyMatch(wanted::contains)) {
                     FeatureNames found = new FeatureNames();
                     extractor.extract(page, row.paragraph(), found);
                     found.byKey().forEach((key, name) -> {
@@ -111,5 +113,10 @@ final class BaseInputs {
             }
         }
         return names;
+    }
+
+    private LongStream keys(Example row) {
+        TrainingRow.Input input = extract(List.of(row)).inputs().get(row.paragraph());
+        return input == null ? LongStream.empty() : Arrays.stream(input.keys());
     }
 }

@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
@@ -39,7 +41,7 @@ import org.tribuo.provenance.SimpleDataSourceProvenance;
 /**
  * Trains a configured XGBoost trainer and exports its trees. The trees see the recipe's columns as numbers, and each n-gram
  * that occurs in two or more rows as present or absent. The n-grams that they split on become the {@code terms} of the
- * exported recipe.
+ * exported recipe, with their names if they are {@linkplain StrongestFeatures#nameable nameable}.
  */
 final class BoostedTrainer {
     private final List<Example> examples;
@@ -161,7 +163,7 @@ final class BoostedTrainer {
                 .distinct()
                 .sorted()
                 .toList();
-        FeatureRecipe exported = withTerms(used);
+        FeatureRecipe exported = withTerms(used, labels);
         Trees.Builder builder = Trees.builder(exported.compile().columns(), new double[labels.size()]);
         for (int tree = 0; tree < roots.size(); tree++) {
             Label label = trained.getOutputIDInfo().getOutput(tree % labels.size());
@@ -178,14 +180,17 @@ final class BoostedTrainer {
                 : Stream.empty();
     }
 
-    private FeatureRecipe withTerms(List<Integer> features) {
+    private FeatureRecipe withTerms(List<Integer> features, List<String> labels) {
         List<Long> used =
                 features.stream().map(feature -> keys.get(feature - dense)).toList();
-        Map<Long, String> names = StrongestFeatures.names(recipe, new HashSet<>(used), examples);
+        FeatureMatrix rows = MatrixExtractor.extract(examples, labels, extractor);
+        LongPredicate nameable = StrongestFeatures.nameable(examples, rows::keysOf);
+        Map<Long, String> names = StrongestFeatures.names(
+                recipe, used.stream().filter(nameable::test).collect(Collectors.toSet()), examples);
         List<FeatureFamily> families = new ArrayList<>(recipe.families());
         if (!used.isEmpty()) {
-            List<String> terms = used.stream()
-                    .map(key -> Objects.requireNonNull(names.get(key)))
+            List<String> terms = IntStream.range(0, used.size())
+                    .mapToObj(term -> names.getOrDefault(used.get(term), "unnamed term " + (term + 1)))
                     .toList();
             families.add(new FeatureFamily.Terms(used, terms));
         }

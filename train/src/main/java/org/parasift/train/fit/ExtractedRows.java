@@ -131,7 +131,8 @@ public final class ExtractedRows {
      * rows.
      */
     public Map<Long, String> names(Model model) {
-        Set<Long> strongest = StrongestFeatures.keys(model);
+        List<Example> texts = examples.subList(0, examples.size() - labelRows.size());
+        Set<Long> strongest = StrongestFeatures.keys(model, StrongestFeatures.nameable(texts, counts::keysOf));
         boolean[] wanted = new boolean[counts.columns()];
         for (int c = 0; c < wanted.length; c++) {
             wanted[c] = strongest.contains(counts.keys()[c]);

@@ -3,6 +3,7 @@ package org.parasift.train.fit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,11 @@ record FeatureMatrix(
 
     /** The features of a row, the index of its label and the weight of its loss. */
     record Row(int[] columns, float[] values, int label, float weight) {}
+
+    /** Returns the keys of a row's features. */
+    LongStream keysOf(int row) {
+        return Arrays.stream(column, start[row], start[row + 1]).mapToLong(own -> keys[own]);
+    }
 
     /** Copies rows that are each an article of their own. The key of a column is its number. */
     static FeatureMatrix of(List<String> labels, List<Row> rows, int columns) {

@@ -8,8 +8,11 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureCollisionException;
@@ -21,7 +24,7 @@ import org.parasift.train.corpus.Example;
 
 /**
  * Recovers the names of a model's highest-weighted features, for which the model has only keys. It extracts the names
- * of all features of the given rows, which also detects key collisions.
+ * of all features of the given rows, which also detects key collisions. Only {@link #nameable} features get a name.
  */
 public final class StrongestFeatures {
     /** The number of named features per label. */
@@ -30,12 +33,23 @@ public final class StrongestFeatures {
     private StrongestFeatures() {}
 
     /**
-     * Returns, by key, the names of each label's 100 highest-weighted features in a linear model trained on the rows.
+     * Returns, by key, the names of each label's 100 highest-weighted nameable features in a linear model trained on the rows.
      *
      * @throws FeatureCollisionException if two names in the rows have the same key
      */
     public static Map<Long, String> names(Model model, List<Example> examples) {
-        return names(model.recipe(), keys(model), examples);
+        FeatureMatrix counts = MatrixExtractor.counts(examples, model.labels(), model.recipe());
+        return names(model.recipe(), keys(model, nameable(examples, counts::keysOf)), examples);
+    }
+
+    /**
+     * Tests whether a feature occurs in at least three different texts or articles. The names of rarer ones would quote them.
+     *
+     * @param rows the training rows, grouped by article
+     * @param keys gives the feature keys of the row with an index; it is called in ascending order, and not for every row
+     */
+    public static LongPredicate nameable(List<Example> rows, IntFunction<LongStream> keys) {
+        return CommonFeatures.in(rows, keys);
     }
 
     static Map<Long, String> names(FeatureRecipe recipe, Set<Long> wanted, List<Example> examples) {
@@ -85,24 +99,27 @@ public final class StrongestFeatures {
         throw new IllegalStateException("key " + Long.toHexString(key) + " had another name than " + other);
     }
 
-    /** Returns the keys of the highest-weighted features of each label. */
-    static Set<Long> keys(Model model) {
+    /** Returns the keys of the highest-weighted nameable features of each label. */
+    static Set<Long> keys(Model model, LongPredicate nameable) {
+        int[] rows = IntStream.range(0, model.size())
+                .filter(row -> nameable.test(model.key(row)))
+                .toArray();
         return IntStream.range(0, model.labels().size())
                 .parallel()
                 .boxed()
-                .flatMap(label -> strongest(model, label).stream())
+                .flatMap(label -> strongest(model, rows, label).stream())
                 .map(model::key)
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the model's highest-weighted rows for a label. */
-    private static Collection<Integer> strongest(Model model, int label) {
+    /** Returns those of some rows of the model that have the highest weights for a label. */
+    private static Collection<Integer> strongest(Model model, int[] rows, int label) {
         // A min-heap by weight; in a tie, the later row is evicted first.
         PriorityQueue<Integer> strongest =
                 new PriorityQueue<>(Comparator.comparingDouble((Integer row) -> model.weight(row, label))
                         .thenComparing(Comparator.reverseOrder()));
         double least = Double.NEGATIVE_INFINITY;
-        for (int row = 0; row < model.size(); row++) {
+        for (int row : rows) {
             if (strongest.size() < STRONGEST || model.weight(row, label) > least) {
                 strongest.add(row);
                 if (strongest.size() > STRONGEST) {

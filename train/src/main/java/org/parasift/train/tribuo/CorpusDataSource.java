@@ -21,6 +21,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.internal.names.FeatureAliases;
 import org.tribuo.DataSource;
 import org.tribuo.Example;
 import org.tribuo.Feature;
@@ -147,13 +148,17 @@ public final class CorpusDataSource implements DataSource<Label> {
                 : Optional.empty();
     }
 
-    /** Returns one unlabelled example per paragraph, in order. Use the model's own recipe; see {@link #recipeOf}. */
+    /**
+     * Returns one unlabelled example per paragraph, in order. Use the model's own recipe; see {@link #recipeOf}. Each feature
+     * is there twice: by its name, and by the hash under which a model from {@code parasift train} stores a rare feature.
+     */
     public static List<Example<Label>> examples(Article article, FeatureRecipe recipe) {
         FeatureExtractor extractor = NamedFeatures.compile(recipe);
         Page page = new Page();
         page.open(article, extractor.tokenizer());
         return IntStream.range(0, article.paragraphs().size())
                 .mapToObj(paragraph -> example(LabelFactory.UNKNOWN_LABEL, extractor, page, paragraph))
+                .map(FeatureAliases::forPrediction)
                 .toList();
     }
 

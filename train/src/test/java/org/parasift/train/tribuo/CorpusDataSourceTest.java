@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,10 +42,20 @@ class CorpusDataSourceTest {
             var row = seeds.counted().get(r);
             assertThat(examples.get(r).getOutput().getLabel()).isEqualTo(row.label());
             assertThat(examples.get(r))
-                    .containsExactlyElementsOf(CorpusDataSource.examples(row.article(), FeatureRecipe.articles())
-                            .get(row.paragraph()))
+                    .containsExactlyElementsOf(
+                            withoutAliases(CorpusDataSource.examples(row.article(), FeatureRecipe.articles())
+                                    .get(row.paragraph())))
                     .noneMatch(feature -> feature.getName().startsWith("key:"));
         }
+    }
+
+    private static List<Feature> withoutAliases(Example<Label> example) {
+        List<Feature> named = StreamSupport.stream(example.spliterator(), false)
+                .filter(feature -> !feature.getName().startsWith("key:"))
+                .map(Feature::clone)
+                .toList();
+        assertThat(example.size()).isEqualTo(2 * named.size());
+        return named;
     }
 
     @Test
@@ -66,8 +77,9 @@ class CorpusDataSourceTest {
                 .extracting(example -> example.getOutput().getLabel())
                 .containsExactly("spam", "Story", "story");
         assertThat(dataset.getExample(0))
-                .containsExactlyElementsOf(CorpusDataSource.examples(Article.of("a", List.of("Read\nmore")), recipe)
-                        .get(0))
+                .containsExactlyElementsOf(
+                        withoutAliases(CorpusDataSource.examples(Article.of("a", List.of("Read\nmore")), recipe)
+                                .get(0)))
                 .extracting(Feature::getName)
                 .containsExactly("constant", "word:more", "word:read", "word:read more");
         assertThat(CorpusDataSource.recipeOf(new MultinomialNaiveBayesTrainer().train(dataset)))

@@ -32,9 +32,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "inspect",
         header = "Describes a model file.",
-        description =
-                "Prints the labels, thresholds, feature recipe, provenance and highest-weighted features. A terminal"
-                        + " shows a summary; redirect the output for everything.",
+        description = "Prints the labels, thresholds, feature recipe, provenance and highest-weighted features. Only"
+                + " features that occur in at least three training texts have a name. A terminal"
+                + " shows a summary; redirect the output for everything.",
         footer = """
 
                 Examples:
@@ -192,6 +192,10 @@ public final class InspectCommand extends BaseCommand {
                 rowOf.put(model.key(row), row);
             }
         }
+        if (rowOf.isEmpty()) {
+            text.append("\nno feature is named, because none occurs in three training texts\n");
+            return;
+        }
         boolean binary = model.labels().size() == 2;
         for (int label = binary ? 1 : 0; label < model.labels().size(); label++) {
             int of = label;
@@ -217,7 +221,12 @@ public final class InspectCommand extends BaseCommand {
 
     private void weights(StringBuilder text, Model model, List<Integer> rows, int label) {
         text.append("\nstrongest for " + model.labels().get(label) + "\n");
-        for (int row : rows.subList(0, Math.min(features, rows.size()))) {
+        List<Integer> inFavour = rows.stream()
+                .filter(row -> model.weight(row, label) > 0)
+                .limit(features)
+                .toList();
+        text.append(inFavour.isEmpty() ? "  no named feature\n" : "");
+        for (int row : inFavour) {
             String name = String.valueOf(model.names().get(model.key(row)));
             text.append(Figures.line(Figures.signed(model.weight(row, label)), name));
         }

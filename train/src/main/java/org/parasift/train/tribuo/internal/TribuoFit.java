@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.stream.StreamSupport;
 import org.parasift.classify.Link;
 import org.parasift.features.FeatureRecipe;
@@ -13,7 +14,9 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.Provenances;
+import org.parasift.train.fit.StrongestFeatures;
 import org.parasift.train.fit.TrainerConfig;
+import org.parasift.train.internal.names.FeatureAliases;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.tribuo.Dataset;
 import org.tribuo.Model;
@@ -36,9 +39,18 @@ public final class TribuoFit {
     public TribuoFit(TrainerConfig config, Corpus corpus, List<Example> rows, FeatureRecipe recipe) {
         this.corpus = corpus;
         this.recipe = recipe;
-        Dataset<Label> dataset = new MutableDataset<>(new CorpusDataSource(corpus, rows, recipe));
+        Dataset<Label> dataset = dataset(rows.stream().filter(Example::counts).toList());
         this.pruned = config.usesCart() && dataset.getFeatureMap().size() > MAX_CART_FEATURES;
         this.model = config.train(pruned ? mostFrequent(dataset) : dataset);
+    }
+
+    private Dataset<Label> dataset(List<Example> rows) {
+        CorpusDataSource source = new CorpusDataSource(corpus, rows, recipe);
+        List<org.tribuo.Example<Label>> examples = new ArrayList<>();
+        source.forEach(examples::add);
+        LongPredicate nameable = StrongestFeatures.nameable(rows, row -> FeatureAliases.keys(examples.get(row)));
+        examples.replaceAll(example -> FeatureAliases.forTraining(example, nameable));
+        return new MutableDataset<>(examples, source.getProvenance(), source.getOutputFactory());
     }
 
     private static Dataset<Label> mostFrequent(Dataset<Label> dataset) {
@@ -62,7 +74,10 @@ public final class TribuoFit {
     /** Classifies labelled rows. A label that was absent from the training rows gets probability 0. */
     public List<Prediction> predict(List<String> labels, List<Example> rows) {
         List<Prediction> predictions = new ArrayList<>();
-        for (var predicted : model.predict(new CorpusDataSource(corpus, rows, recipe))) {
+        List<org.tribuo.Example<Label>> examples = new ArrayList<>();
+        new CorpusDataSource(corpus, rows, recipe)
+                .forEach(example -> examples.add(FeatureAliases.forPrediction(example)));
+        for (var predicted : model.predict(examples)) {
             Map<String, Label> scores = predicted.getOutputScores();
             String best = predicted.getOutput().getLabel();
             double absent = model.generatesProbabilities() ? 0 : Double.NEGATIVE_INFINITY;
