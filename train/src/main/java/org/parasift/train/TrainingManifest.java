@@ -12,6 +12,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.TrainingColumns;
@@ -79,6 +80,9 @@ final class TrainingManifest {
         manifest.put("data.counted", Integer.toString(corpus.counted().size()));
         manifest.put("data.rows", Integer.toString(corpus.examples().size()));
         corpus.hashes().forEach((file, hash) -> manifest.put("data.sha256." + file, hash));
+        if (corpus.plain()) {
+            manifest.put(TrainedOn.TEXTS, TrainedOn.hashesOfTexts(corpus));
+        }
         long severalLines = corpus.counted().stream()
                 .filter(row -> corpus.plain() && row.text().contains("\n"))
                 .count();

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.io.internal.write.Decimals;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.report.internal.NumberFormats;
 
 /** Formats numbers for the terminal, independently of the locale. */
@@ -55,8 +56,14 @@ public final class Figures {
         return trainedOn("the model", articles);
     }
 
-    /** Does the same with another subject, such as {@code either model}. */
-    public static String trainedOn(String subject, List<String> articles) {
+    /** Does the same with a subject such as {@code either model}. Standalone texts are only counted, because they have no names. */
+    public static String trainedOn(String subject, Corpus corpus, List<String> ids) {
+        return corpus.plain()
+                ? count(ids.size(), "text") + " that " + subject + " was trained on"
+                : trainedOn(subject, ids);
+    }
+
+    private static String trainedOn(String subject, List<String> articles) {
         int more = articles.size() - MOST_NAMES;
         return count(articles.size(), "article") + " that " + subject + " was trained on: "
                 + String.join(", ", articles.subList(0, Math.min(articles.size(), MOST_NAMES)))

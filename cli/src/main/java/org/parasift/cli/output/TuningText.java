@@ -47,7 +47,7 @@ public final class TuningText {
                 + " (" + after.spam() + " spam)"
                 + (corpus.plain() ? "" : " in " + Figures.count(tuning.articles(), "article"))
                 + (units.name().equals("site") ? " from " + Figures.count(units.all(), "site") : "")
-                + (excluded ? "\nexcluded  " + Figures.trainedOn(evaluation.leaked()) : "")
+                + (excluded ? "\nexcluded  " + Figures.trainedOn("the model", corpus, evaluation.leaked()) : "")
                 + "\ntarget    " + target(tuning.goal()) + "\n\n");
         List<String> old = evaluation
                 .decided()

@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.parasift.text.Article;
 import org.parasift.train.io.Notices;
 
@@ -149,6 +150,15 @@ public final class MultiLabelCorpus {
             spelled.add(List.copyOf(set));
         }
         return new MultiLabelCorpus(texts, columns, List.copyOf(spelled));
+    }
+
+    /** Returns this corpus without the texts that have the given IDs. */
+    public MultiLabelCorpus without(Set<String> ids) {
+        List<List<String>> others = IntStream.range(0, rows.size())
+                .filter(i -> !ids.contains(rows.get(i).article().id()))
+                .mapToObj(labelSets::get)
+                .toList();
+        return new MultiLabelCorpus(texts.without(ids), columns, others);
     }
 
     private String place(Example row) {

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -30,7 +31,7 @@ import org.parasift.train.io.JsonWriter;
  * @param articles the number of articles or standalone texts
  * @param paragraphs the number of rows, including those that were not scored
  * @param scored the number of scored rows
- * @param leaked the IDs of near-duplicates of training articles; they are excluded, unless no others remain
+ * @param leaked the IDs of near-duplicates of training articles or texts; they are excluded, unless no others remain
  * @param baselines the scores of the {@link Baselines}, by name
  * @param decided the effect of the model's thresholds; empty without a model, or unless the labels are {@code spam} and
  *     one other
@@ -175,14 +176,16 @@ public record Evaluation(
     }
 
     /**
-     * Returns the IDs of near-duplicates of a model's training articles. Standalone texts are not checked, because
-     * short ones often match by chance.
+     * Returns the IDs of near-duplicates of a model's training articles. Standalone texts must be {@linkplain TrainedOn#texts
+     * copies}, because short ones are often similar by chance.
      */
     public static List<String> leaked(ParagraphClassifier classifier, Corpus corpus) {
-        String sketches = classifier.model().manifest().get(SKETCHES);
-        return sketches == null || corpus.plain()
-                ? List.of()
-                : Sketches.parse(sketches).copies(corpus.articles());
+        Map<String, String> manifest = classifier.model().manifest();
+        if (corpus.plain()) {
+            return TrainedOn.texts(manifest, corpus);
+        }
+        String sketches = manifest.get(SKETCHES);
+        return sketches == null ? List.of() : Sketches.parse(sketches).copies(corpus.articles());
     }
 
     /** Returns whether the model was trained on every article, which makes the scores optimistically biased. */

@@ -14,6 +14,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.internal.summary.BaseComparison;
 import org.parasift.train.internal.summary.TrainerName;
 import org.parasift.train.io.AtomicFile;
@@ -134,8 +135,9 @@ public record Report(
         Map<String, String> rows = new LinkedHashMap<>();
         corpus.hashes().forEach((file, hash) -> rows.put("SHA-256 of " + file, hash));
         model.manifest().forEach((key, value) -> {
-            // The sketches of training articles are not human-readable.
-            if (!key.equals(Evaluation.SKETCHES) && !(value.length() == 64 && rows.containsValue(value))) {
+            // The hashes of training articles and texts are not human-readable.
+            boolean isHashes = key.equals(Evaluation.SKETCHES) || key.endsWith(TrainedOn.TEXTS);
+            if (!isHashes && !(value.length() == 64 && rows.containsValue(value))) {
                 rows.put(split.isPresent() ? key : "model: " + key, value);
             }
         });

@@ -159,8 +159,12 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {
-        MultiLabelCorpus corpus =
+        MultiLabelCorpus all =
                 columns.readMultiLabel(console, Objects.requireNonNull(data), separator, Optional.of(first.manifest()));
+        Set<String> leaked = new TreeSet<>(TrainedOn.texts(first.manifest(), all.texts()));
+        leaked.addAll(TrainedOn.texts(second.manifest(), all.texts()));
+        boolean known = all.without(leaked).size() == 0;
+        MultiLabelCorpus corpus = known ? all : all.without(leaked);
         Corpus texts = corpus.texts();
         if (corpus.labels().isEmpty()) {
             throw texts.invalid("no labelled row", "at least one; see --label-column");
@@ -170,8 +174,9 @@ public final class CompareCommand extends BaseCommand {
         PairedComparison comparison = MultiLabelComparison.of(first, second, corpus, unit.of(texts), seed);
         ObjectNode figures = comparison.toJson();
         String unfair = seen(first.manifest(), "A", texts, figures) + seen(second.manifest(), "B", texts, figures);
-        String sentence = conclude(comparison, unfair, figures);
-        json.write(console, text(texts, comparison, Optional.empty(), List.of()) + sentence + "\n", () -> figures);
+        String sentence = conclude(comparison, unfair, known, figures);
+        List<String> leftOut = known ? List.of() : List.copyOf(leaked);
+        json.write(console, text(texts, comparison, Optional.empty(), leftOut) + sentence + "\n", () -> figures);
     }
 
     private void compareSingleLabel(ModelOption nameA, ModelOption nameB) throws IOException {
@@ -216,10 +221,7 @@ public final class CompareCommand extends BaseCommand {
                 figures.putObject("onTopicRecall").put("a", loss.keptBefore()).put("b", loss.keptAfter()));
         String unfair = seen(first.manifest(), "A", corpus, figures) + seen(second.manifest(), "B", corpus, figures);
         leaked.forEach(figures.putArray("leaked")::add);
-        if (known && unfair.isEmpty()) {
-            unfair = "every article was used to train one of the models; ";
-        }
-        String sentence = conclude(comparison, unfair, figures);
+        String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, names.inReport(text(corpus, comparison, story, leftOut)) + sentence + "\n", () -> figures);
     }
@@ -244,7 +246,10 @@ public final class CompareCommand extends BaseCommand {
     }
 
     /** Returns the conclusion, and corrects that in the JSON if the comparison is unfair. */
-    private static String conclude(PairedComparison comparison, String unfair, ObjectNode figures) {
+    private static String conclude(
+            PairedComparison comparison, String seenFiles, boolean allKnown, ObjectNode figures) {
+        String unfair =
+                allKnown && seenFiles.isEmpty() ? "every article was used to train one of the models; " : seenFiles;
         String sentence = comparison.sentence("A", "B");
         if (!unfair.isEmpty() && comparison.units().differing() > 0) {
             sentence = "Undecided: " + unfair + "use data that neither was trained on.";
@@ -269,7 +274,8 @@ public final class CompareCommand extends BaseCommand {
                 + (corpus.plain() ? "" : " in " + Figures.count(comparison.articles(), "article"))
                 + independent(comparison)
                 + "\n"
-                + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn("either model", leftOut) + "\n") + "\n"
+                + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn("either model", corpus, leftOut) + "\n")
+                + "\n"
                 + ComparisonText.figures(comparison, story, "A", "B");
     }
 

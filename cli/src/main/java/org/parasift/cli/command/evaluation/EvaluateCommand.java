@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
         name = "evaluate",
         header = "Scores a model on labelled data.",
         description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines, and the"
-                + " fraction of each label's characters that 'clean' removes, and lists the worst mistakes. Articles that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
+                + " fraction of each label's characters that 'clean' removes, and lists the worst mistakes. Articles and texts that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
                 + " the scores of each label. A terminal shows a summary; redirect the output for all scores.",
         footer = """
 
@@ -94,7 +94,7 @@ public final class EvaluateCommand extends BaseCommand {
             return;
         }
         check(separator == null, "--label-separator requires a model from train --multi-label");
-        Model read = model.read(console);
+        Model read = model.readForDecisions(console);
         Corpus all = columns.readForModel(console, data, read.manifest());
         ParagraphClassifier classifier = ParagraphClassifier.of(model.forLabels(read, all, console));
         List<String> labels = classifier.model().labels();
@@ -141,16 +141,21 @@ public final class EvaluateCommand extends BaseCommand {
 
     private void evaluate(MultiLabelClassifier classifier) throws IOException {
         check(!report.isWanted(), "--report does not support multi-label models; use --json");
-        MultiLabelCorpus corpus = columns.readMultiLabel(
+        MultiLabelCorpus all = columns.readMultiLabel(
                         console,
                         Objects.requireNonNull(data),
                         Objects.requireNonNullElse(separator, MultiLabelCorpus.SEPARATOR),
                         Optional.of(classifier.manifest()))
                 .spelledLike(classifier.labels());
-        if (!TrainedOn.files(classifier.manifest(), corpus.texts()).isEmpty()) {
+        List<String> leaked = TrainedOn.texts(classifier.manifest(), all.texts());
+        MultiLabelCorpus unseen = all.without(Set.copyOf(leaked));
+        MultiLabelCorpus corpus = unseen.size() == 0 ? all : unseen;
+        if (!TrainedOn.files(classifier.manifest(), all.texts()).isEmpty()) {
             console.complain(corpus.texts().name()
                     + ": the model was trained on this file, so the scores are optimistically biased");
         }
+        String excluded =
+                corpus.size() < all.size() ? "\nexcluded: " + Figures.trainedOn("the model", all.texts(), leaked) : "";
         List<String> unknown = new ArrayList<>(corpus.labels());
         unknown.removeAll(Set.copyOf(classifier.labels()));
         if (!unknown.isEmpty()) {
@@ -166,10 +171,11 @@ public final class EvaluateCommand extends BaseCommand {
         MultiLabelScores scores = MultiLabelScores.of(
                 IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList(),
                 predictions.stream().map(MultiLabelPrediction::labels).toList());
-        String text = corpus.texts().name() + ": " + Figures.count(scores.texts(), "text") + " scored\n\n"
-                + MultiLabelText.scores(scores, isBrief() ? BRIEF_LABELS : Integer.MAX_VALUE)
-                + WorstMistakes.of(corpus, predictions, isBrief())
-                + (isBrief() ? "\nmore      redirect the output for all labels and more mistakes\n" : "");
+        String text =
+                corpus.texts().name() + ": " + Figures.count(scores.texts(), "text") + " scored" + excluded + "\n\n"
+                        + MultiLabelText.scores(scores, isBrief() ? BRIEF_LABELS : Integer.MAX_VALUE)
+                        + WorstMistakes.of(corpus, predictions, isBrief())
+                        + (isBrief() ? "\nmore      redirect the output for all labels and more mistakes\n" : "");
         json.write(console, text, scores::toJson);
     }
 
@@ -214,8 +220,7 @@ public final class EvaluateCommand extends BaseCommand {
     }
 
     private static String leaks(Model model, Corpus corpus, Evaluation evaluation) {
-        if (evaluation.leaked().isEmpty()) {
-            // Standalone texts have no sketches, so only their file is recognized.
+        if (evaluation.leaked().isEmpty() || (corpus.plain() && evaluation.onTrainingData())) {
             return TrainedOn.files(model, corpus).isEmpty()
                     ? ""
                     : "\nwarning: the model was trained on these texts; the scores are optimistically biased."
@@ -223,6 +228,6 @@ public final class EvaluateCommand extends BaseCommand {
         }
         return evaluation.onTrainingData()
                 ? "\nwarning: the model was trained on all of these articles; the scores are optimistically biased"
-                : "\nexcluded: " + Figures.trainedOn(evaluation.leaked());
+                : "\nexcluded: " + Figures.trainedOn("the model", corpus, evaluation.leaked());
     }
 }
