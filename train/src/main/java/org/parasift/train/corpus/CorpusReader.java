@@ -262,9 +262,6 @@ public final class CorpusReader {
         TextDecoder decoder = new TextDecoder(options.encoding(), options.lenient());
         String text = decoder.decodeFile(bytes, options.encoding());
         replaced += decoder.replaced();
-        if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, file.toString());
-        }
         return text;
     }
 
