@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.html.HtmlStrings;
+import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.classify.internal.text.ArticleIds;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -50,6 +51,11 @@ public final class ArticleCleaner {
             double keepAtLeast,
             BiPredicate<Article, String> exempt,
             boolean wholeLines) {
+        Model model = classifier.model();
+        DropLabelRequirement.refusal(model.manifest(), model.labels(), "call Model.withDropLabels(List.of(\"spam\"))")
+                .ifPresent(message -> {
+                    throw new IllegalArgumentException(message);
+                });
         this.wholeLines = wholeLines;
         this.exempt = exempt;
         this.classifier = classifier;
@@ -72,6 +78,8 @@ public final class ArticleCleaner {
      *
      * @param classifier the classifier, for example from {@link ParagraphClassifier#load}
      * @return a cleaner with no phrase rules
+     * @throws IllegalArgumentException if the model was trained from scratch on single texts, and neither its training nor
+     *     {@link Model#withDropLabels} has named the label to remove
      */
     public static ArticleCleaner of(ParagraphClassifier classifier) {
         return new ArticleCleaner(

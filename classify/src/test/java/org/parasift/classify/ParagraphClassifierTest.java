@@ -79,8 +79,8 @@ class ParagraphClassifierTest {
         double[] prior = {0.1, 0.2, 0.3};
         Link.SOFTMAX.apply(prior);
         assertThat(verdict.probabilities().toArray()).containsExactly(prior, within(1e-12));
-        assertThat(ParagraphClassifier.of(Models.threeLabels()).classifyText("").probability())
-                .isEqualTo(verdict.probability());
+        assertThat(ParagraphClassifier.of(Models.threeLabels()).classifyText("").label())
+                .isEmpty();
     }
 
     /** The remaining scores are still smoothed. */

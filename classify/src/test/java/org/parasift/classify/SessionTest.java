@@ -36,7 +36,8 @@ class SessionTest {
                     session.open(("xx" + text + "yy").toCharArray(), 2, 2 + text.length());
                 }
                 int label = session.classify(0);
-                Verdict verdict = classifier.classifyText(text);
+                // A session scores a blank text like one without words, for which classifyText has a prediction.
+                Verdict verdict = classifier.classifyText(text.isBlank() ? "." : text);
                 assertThat(model.labels().get(label)).isEqualTo(verdict.label());
                 assertThat(session.probability(label)).isEqualTo(verdict.probability());
             }

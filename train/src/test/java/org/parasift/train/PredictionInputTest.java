@@ -33,7 +33,8 @@ class PredictionInputTest {
 
     @Test
     void htmlGetsThePredictionOfItsVisibleText() {
-        assertThat(CLASSIFIER.classifyText(HTML)).isEqualTo(CLASSIFIER.classifyText(PLAIN));
+        assertThat(CLASSIFIER.classifyText(HTML).probabilities())
+                .isEqualTo(CLASSIFIER.classifyText(PLAIN).probabilities());
         assertThat(CLASSIFIER.classifyText(Article.of("", List.of(HTML))).probabilities())
                 .isNotEqualTo(CLASSIFIER.classifyText(PLAIN).probabilities());
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
+import org.parasift.text.Article;
 
 class CleaningReportTest {
     private final ArticleCleaner cleaner =
@@ -55,8 +56,9 @@ class CleaningReportTest {
                         "site" + i, "Follow <b>us</b>", Template.Match.WORDS, Template.Action.DROP, i + 1, 300, 1, 0))
                 .toList();
         ArticleCleaner own = ArticleCleaner.builtIn().anyTopic().withTemplates(SiteTemplates.of(templates));
+        Article article = Article.of("", List.of("The talks ended.", "Follow <b>us</b>"));
         for (Template template : templates) {
-            report.add("a", template.site(), own.forSite(template::site).clean("The talks ended.\nFollow <b>us</b>"));
+            report.add("a", template.site(), own.forSite(template::site).clean(article));
         }
         String html = report.html();
         assertThat(html)

@@ -162,7 +162,7 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         Article article = LabelledLines.withoutLabels(text).article();
         return article.paragraphs().stream()
-                .map(paragraph -> multiLabel.predict(article.text(paragraph)))
+                .map(paragraph -> multiLabel.predict(Article.of(article.id(), List.of(article.text(paragraph)))))
                 .map(prediction -> PredictedRows.line(prediction.labels(), MultiLabelCorpus.SEPARATOR))
                 .collect(Collectors.joining());
     }
