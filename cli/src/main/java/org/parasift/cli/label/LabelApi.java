@@ -332,11 +332,6 @@ public final class LabelApi implements AutoCloseable {
         return state;
     }
 
-    /** Returns whether the second model is significantly worse than the first. */
-    static boolean isWorse(PairedComparison comparison) {
-        return comparison.isClear() && comparison.f1().value() < 0;
-    }
-
     private JsonNode saveModel(boolean anyway) throws IOException {
         SiteTraining.Lesson lesson = training.await();
         ObjectNode answer = JSON.createObjectNode().set("state", state());
@@ -352,14 +347,12 @@ public final class LabelApi implements AutoCloseable {
                     .put("text", row.text())
                     .put("dropped", isDropped(change));
         });
-        Optional<PairedComparison> comparison = lesson.heldOut().map(AdaptationEffect::comparison);
-        Optional<StoryLoss> loss = lesson.heldOut().map(AdaptationEffect::story).filter(StoryLoss::isClear);
-        loss.ifPresent(found -> answer.put("storyLoss", found.describe()));
-        boolean worse = loss.isPresent() || comparison.filter(LabelApi::isWorse).isPresent();
-        boolean clear = comparison.filter(PairedComparison::isClear).isPresent();
+        Optional<String> objection = lesson.heldOut().flatMap(AdaptationEffect::objection);
+        boolean clear =
+                lesson.heldOut().filter(effect -> effect.comparison().isClear()).isPresent();
         Map<String, String> manifest = lesson.classifier().model().manifest();
         answer.put("paragraphs", lesson.latest().paragraphs())
-                .put("worse", worse)
+                .put("objection", objection.orElse(""))
                 .put("unknown", !clear)
                 .put("topic", manifest.getOrDefault(FineTuner.TOPIC, ""))
                 .put("leftOut", Integer.parseInt(manifest.getOrDefault(FineTuner.LEFT_OUT, "0")));
@@ -367,7 +360,7 @@ public final class LabelApi implements AutoCloseable {
         new LabelAgreement(lesson.classifier().model(), lesson.labels())
                 .unfollowed()
                 .forEach(group -> missed.add(group.problem() + ". " + group.advice()));
-        if (!worse || anyway) {
+        if (objection.isEmpty() || anyway) {
             output.write(lesson.classifier().model());
             answer.put("model", model.toString()).put("command", command());
         }

@@ -129,7 +129,7 @@ final class SiteTraining implements AutoCloseable {
         }
         SiteAdapter site = adapter;
         ParagraphClassifier after = ParagraphClassifier.of(site.adapted(labelled, SEED));
-        Optional<AdaptationEffect> heldOut = site.effect(labelled, SEED);
+        Optional<AdaptationEffect> heldOut = site.effect(after.model(), labelled, SEED);
         Set<String> done = labelled.articles().stream().map(Article::id).collect(Collectors.toSet());
         Set<Integer> numbers = IntStream.range(0, articles.size())
                 .filter(article -> done.contains(articles.get(article).id()))

@@ -437,9 +437,10 @@ async function tryIt(anyway = false) {
         by('try').focus();
         inTurn(() => tryIt(true));
       });
-      parts.push(make('p', '', 'The adapted model ' + (tried.storyLoss || 'scores significantly worse') + ', so it was not saved. Check your labels, or label a few more articles.'), save);
+      parts.push(make('p', '', 'The adapted model ' + tried.objection + ', so it was not saved. Check your labels, or label a few more articles.'), save);
     } else {
-      if (tried.unknown) parts.push(make('p', '', 'It is not yet clear whether the adapted model is better. Review its changes below before you use it.'));
+      if (tried.objection) parts.push(make('p', '', 'The adapted model ' + tried.objection + '.'));
+      else if (tried.unknown) parts.push(make('p', '', 'It is not yet clear whether the adapted model is better. Review its changes below before you use it.'));
       const box = make('div', 'command');
       const copy = make('button', '', 'Copy');
       copy.type = 'button';

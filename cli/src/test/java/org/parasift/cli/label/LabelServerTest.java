@@ -18,8 +18,6 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.text.Article;
-import org.parasift.train.eval.PairedComparison;
-import org.parasift.train.eval.Scores;
 
 /** Who may ask the program behind the page, and what the page may do. */
 @Tag("slow")
@@ -176,20 +174,6 @@ class LabelServerTest {
                         .at("/state/labelled/0/unsure")
                         .asInt())
                 .isEqualTo(1);
-    }
-
-    @Test
-    void aModelIsWorseOnlyIfThatIsShown() {
-        assertThat(LabelApi.isWorse(comparison(.8, -.3, .1)))
-                .as("may be chance")
-                .isFalse();
-        assertThat(LabelApi.isWorse(comparison(.8, -.2, -.05))).isTrue();
-        assertThat(LabelApi.isWorse(comparison(1, .05, .2))).as("better").isFalse();
-    }
-
-    private static PairedComparison comparison(double after, double low, double high) {
-        PairedComparison.Difference f1 = new PairedComparison.Difference(.9, after, new Scores.Interval(low, high));
-        return new PairedComparison(100, 20, "F1 of spam", f1, f1, 5, 5, 1);
     }
 
     @Test

@@ -102,22 +102,24 @@ public final class SiteAdapter {
 
     /**
      * Cross-validates the adaptation. Articles that trained the original model are used for training in every fold and are
-     * never scored. Where adaptation disables or replaces the topic filter, the original model has none.
+     * never scored. The original model is scored as it is, and the folds get the topic filter that all labels select.
      *
      * @param labelled articles with the model's labels
      * @return empty if fewer than {@value #MIN_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public Optional<HeldOut> heldOut(Corpus labelled, long seed) {
-        return effect(labelled, seed).map(effect -> new HeldOut(effect.after(), effect.comparison()));
+        return effect(adapted(labelled, seed), labelled, seed)
+                .map(effect -> new HeldOut(effect.after(), effect.comparison()));
     }
 
     /**
      * Does what {@link #heldOut} does, and also counts the story text that is lost. Internal to Parasift.
      *
+     * @param adapted the result of {@link #adapted} for the same labels
      * @hidden
      */
     @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
-    public Optional<AdaptationEffect> effect(Corpus labelled, long seed) {
+    public Optional<AdaptationEffect> effect(Model adapted, Corpus labelled, long seed) {
         Set<String> known = Set.copyOf(Evaluation.leaked(before, labelled));
         Split split = Split.withinSite(labelled.without(known), seed);
         if (split.groups() < MIN_HELD_OUT) {
@@ -132,9 +134,9 @@ public final class SiteAdapter {
         for (FoldPair fold : CrossValidator.DEFAULT.map(split.folds(), index -> {
             List<Example> train = new ArrayList<>(taught);
             train.addAll(split.train(index));
-            Model adapted = recurringLines.addTo(tuner.fit(train), train);
+            Model ofFold = TopicSetting.ofFold(recurringLines.addTo(tuner.fit(train), train), adapted);
             List<Example> test = split.test(index);
-            return new FoldPair(decisions(TopicSetting.like(adapted, model), test), decisions(adapted, test));
+            return new FoldPair(decisions(model, test), decisions(ofFold, test));
         })) {
             old.addAll(fold.before());
             fresh.addAll(fold.after());

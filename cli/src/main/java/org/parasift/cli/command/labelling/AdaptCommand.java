@@ -28,7 +28,6 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelAgreement;
-import org.parasift.train.internal.tuning.StoryLoss;
 import org.parasift.train.news.RawArticle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -112,7 +111,7 @@ public final class AdaptCommand extends BaseCommand {
         Adaptation adapted = Adaptation.of(site, labelled, seed);
         StringBuilder text = new StringBuilder(text(articles, labelled, adapted));
         List<String> known = Evaluation.leaked(ParagraphClassifier.of(old), labelled);
-        Optional<AdaptationEffect> effect = site.effect(labelled, seed);
+        Optional<AdaptationEffect> effect = site.effect(adapted.model(), labelled, seed);
         effect.ifPresentOrElse(
                 found -> text.append("\nheld out  by article, before and after")
                         .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
@@ -127,10 +126,10 @@ public final class AdaptCommand extends BaseCommand {
                     new LabelAgreement(old, labelled.counted()),
                     "before"));
         }
-        Optional<String> objection = effect.flatMap(AdaptCommand::objection);
+        Optional<String> objection = effect.flatMap(AdaptationEffect::objection);
         boolean toOut = OptionValues.isDash(to);
         if (objection.isPresent() && !anyway) {
-            text.append("wrote     nothing: ").append(objection.get()).append(" (--anyway writes it)\n");
+            text.append("wrote     nothing: the model ").append(objection.get()).append(" (--anyway writes it)\n");
             exitCode = ExitCode.BAD_INPUT;
         } else {
             ModelOption.write(console, names.named(adapted.model()), to);
@@ -138,13 +137,6 @@ public final class AdaptCommand extends BaseCommand {
             text.append(toOut ? "" : TrainingText.nextCommand("clean", to));
         }
         console.describe(names.inReport(text.toString()), toOut);
-    }
-
-    private static Optional<String> objection(AdaptationEffect effect) {
-        if (effect.comparison().f1().value() < 0) {
-            return Optional.of("F1 is lower on these articles");
-        }
-        return Optional.of(effect.story()).filter(StoryLoss::isClear).map(loss -> "the model " + loss.describe());
     }
 
     private String text(List<Article> articles, Corpus labelled, Adaptation adapted) {

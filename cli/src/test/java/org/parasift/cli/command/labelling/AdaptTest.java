@@ -2,14 +2,20 @@ package org.parasift.cli.command.labelling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.label.Stories;
+import org.parasift.io.internal.write.Csv;
+import org.parasift.text.Article;
 
 @Tag("slow")
 @Tag("ci")
@@ -92,6 +98,31 @@ class AdaptTest {
                         "18 labelled paragraphs of 6 articles", "in 8 unlabelled articles", "changed   the decision on")
                 .contains("held out  by article, before and after", "spam F1", "wrote     " + adapted);
         assertThat(Run.in(root, "", "inspect", adapted).out()).contains("adapted.labelled = 18");
+    }
+
+    /** Two of seven articles on other topics are labelled as story, which disables the topic filter. */
+    @Test
+    void theOriginalModelIsScoredWithItsTopicFilter() throws IOException {
+        StringBuilder rows = new StringBuilder("article,paragraph,label,text\n");
+        List<Article> articles = Stories.offTopic();
+        for (int a = 0; a < articles.size(); a++) {
+            for (int p = 0; p < 3; p++) {
+                rows.append(Csv.line(
+                        a,
+                        p,
+                        a < 2 && p < 2 ? "on-topic" : "spam",
+                        articles.get(a).text(p)));
+            }
+        }
+        Path labels = Files.writeString(root.resolve("labels.csv"), rows);
+        String json = Run.in(root, "", "evaluate", labels, "--json", "-").out();
+        double f1 = new ObjectMapper().readTree(json).at("/decisions/f1").asDouble();
+
+        Run run = Run.in(root, "", "adapt", "--unlabelled", site(8), labels, "-o", root.resolve("site.psm"));
+        assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.out())
+                .contains("nothing: the model has a lower spam F1", String.format(Locale.ROOT, "instead of %.3f", f1));
+        assertThat(root.resolve("site.psm")).doesNotExist();
     }
 
     @Test
