@@ -33,6 +33,7 @@ final class BoilerplateSection {
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, Long> lines = new HashMap<>();
     private final Map<Outcome, Long> outcomes = new EnumMap<>(Outcome.class);
+    private long blank;
     private long undercount;
 
     private static final class Totals {
@@ -95,7 +96,9 @@ final class BoilerplateSection {
         String name = reported.site().isEmpty() ? UNKNOWN_SITE : reported.site();
         totals.add(own);
         sites.computeIfAbsent(tracked(sites, name), key -> new Totals()).add(own);
-        if (!reported.isDropped()) {
+        if (CleaningSummary.isBlank(article)) {
+            blank++;
+        } else if (!reported.isDropped()) {
             outcomes.merge(article.outcome(), 1L, Long::sum);
         }
     }
@@ -137,6 +140,9 @@ final class BoilerplateSection {
         outcomes.forEach((outcome, count) -> outcomeRows.add(List.of(describe(outcome), NumberFormats.count(count))));
         if (totals.offTopic > 0) {
             outcomeRows.add(List.of("dropped as off-topic", NumberFormats.count(totals.offTopic)));
+        }
+        if (blank > 0) {
+            outcomeRows.add(List.of("had no text", NumberFormats.count(blank)));
         }
         return View.table(List.of("outcome", "articles"), outcomeRows);
     }

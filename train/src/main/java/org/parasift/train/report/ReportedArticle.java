@@ -12,6 +12,7 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.io.document.Document;
 import org.parasift.text.Paragraph;
+import org.parasift.train.report.internal.CleaningSummary;
 
 /**
  * An article for the {@link CleaningReport}.
@@ -60,7 +61,8 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
 
     /** Returns whether the topic filter removed text. A phrase rule may have kept some paragraphs. */
     boolean isDropped() {
-        return cleaned.isDroppedByTopicFilter() || cleaned.removedCount() > anyTopic.removedCount();
+        return !CleaningSummary.isBlank(cleaned)
+                && (cleaned.isDroppedByTopicFilter() || cleaned.removedCount() > anyTopic.removedCount());
     }
 
     private static Topic topic(CleanedArticle cleaned) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
+import org.parasift.train.report.internal.CleaningSummary;
 import org.parasift.train.report.internal.NumberFormats;
 
 /** The part of the cleaning report for checking the topic filter: a histogram, other thresholds and the closest calls. */
@@ -23,16 +24,23 @@ final class TopicSection {
 
     private final long[] bins = new long[BINS];
 
-    /** The articles in each bin that options keep at any threshold. */
-    private final long[] exempt = new long[BINS];
+    /** The articles in each bin that the threshold decides: no option keeps them, and they have more than boilerplate. */
+    private final long[] decided = new long[BINS];
 
     private final ArticleList dropped = new ArticleList(1000, 6_000_000);
     private final ArticleList review = new ArticleList(500, 2_000_000);
     private long onTopic;
+    private long exempt;
     private long notChecked;
+    private long withoutText;
 
     void add(ReportedArticle article, String url) {
         Topic topic = article.topic();
+        boolean hasStory = CleaningSummary.hasTextLeft(article.anyTopic());
+        if (!hasStory && !article.isDropped()) {
+            withoutText++;
+            return;
+        }
         if (topic.probability().isEmpty()) {
             notChecked++;
             return;
@@ -43,12 +51,14 @@ final class TopicSection {
         if (article.isDropped()) {
             dropped.add(article, url, probability);
         } else if (article.cleaned().isRescued() || topic.status() == Topic.Status.OFF_TOPIC) {
-            exempt[bin]++;
+            exempt++;
+            return;
         } else if (topic.status() == Topic.Status.REVIEW) {
             review.add(article, url, -probability);
         } else {
             onTopic++;
         }
+        decided[bin] += hasStory ? 1 : 0;
     }
 
     /** Compares with the boundaries as the filter compares with a threshold, which multiplying by 100 does not. */
@@ -90,8 +100,9 @@ final class TopicSection {
         return View.of("dropped", NumberFormats.count(dropped.count()))
                 .and("review", NumberFormats.count(review.count()))
                 .and("onTopic", NumberFormats.count(onTopic))
-                .unlessZero("exempt", Arrays.stream(exempt).sum())
+                .unlessZero("exempt", exempt)
                 .unlessZero("notChecked", notChecked)
+                .unlessZero("withoutText", withoutText)
                 .and("threshold", plain(model.threshold()))
                 .and("thresholdX", NumberFormats.percent(model.threshold()))
                 .and("reviewBelow", model.review() > model.threshold() ? plain(model.review()) : "")
@@ -137,21 +148,21 @@ final class TopicSection {
     }
 
     private List<View> thresholds(double current, boolean custom) {
-        long all = Arrays.stream(bins).sum() + notChecked;
+        long always = exempt + notChecked;
         TreeMap<Double, Long> kept = new TreeMap<>();
         for (int boundary : THRESHOLDS) {
-            long below = IntStream.range(0, boundary)
-                    .mapToLong(bin -> bins[bin] - exempt[bin])
-                    .sum();
-            kept.put((double) boundary / BINS, all - below);
+            kept.put(
+                    (double) boundary / BINS,
+                    always + Arrays.stream(decided, boundary, BINS).sum());
         }
-        kept.put(current, all - dropped.count());
+        long keptNow = always + review.count() + onTopic;
+        kept.put(current, keptNow);
         List<View> rows = new ArrayList<>();
         kept.forEach((threshold, count) -> rows.add(View.of("value", plain(threshold))
                 .and("current", threshold == current)
                 .and("default", threshold == current && !custom)
                 .and("kept", NumberFormats.count(count))
-                .and("change", NumberFormats.change(count - all + dropped.count()))));
+                .and("change", NumberFormats.change(count - keptNow))));
         return rows;
     }
 

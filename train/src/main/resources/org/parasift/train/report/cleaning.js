@@ -19,8 +19,9 @@ const shellQuote = text => "'" + text.replaceAll("'", "'\\''") + "'";
 const rule = box => ' --' + box.name + '=' + shellQuote(box.value);
 const tickedRules = () => ruleBoxes.filter(box => box.checked).map(rule);
 
-// Ignores case, accents, invisible characters and the shape of apostrophes.
-const fold = text => text.normalize('NFKD').replace(/[\p{M}\p{Cf}]/gu, '').replace(/[‘’]/g, "'").toLowerCase();
+// Ignores case, accents, invisible characters, and the shape of quotation marks, dashes and spaces.
+const fold = text => text.replace(/[‘’‚‛‹›ʼ´`]/g, "'").replace(/[“”„‟«»]/g, '"')
+  .normalize('NFKD').replace(/[\p{M}\p{Cf}]/gu, '').replace(/\p{Pd}/gu, '-').replace(/\s+/g, ' ').toLowerCase();
 
 // Identifies this report. All local files may share one storage, and the same id can be another article in another report.
 function fingerprint() {
@@ -117,11 +118,33 @@ async function copy() {
   }
 }
 
-// Returns a paragraph that quotes the first place where a text has a word, with the words highlighted.
-function excerpt(text, word, words) {
-  const passages = text.match(/.{1,240}(?=\s|$)|.{1,240}/gu);
-  const passage = passages.find(part => fold(part).includes(word)) ?? '';
-  const paragraph = Object.assign(document.createElement('p'), { className: 'excerpt', dir: 'auto', hidden: !passage });
+// Rates a text: 2 if it has the term as whole words, 1 if only within other words, and otherwise 0.
+function rate(folded, term) {
+  const isLetter = character => /[\p{L}\p{N}]/u.test(character ?? '');
+  let rating = 0;
+  for (let at = folded.indexOf(term); at >= 0 && rating < 2; at = folded.indexOf(term, at + 1)) {
+    rating = isLetter(folded[at - 1]) || isLetter(folded[at + term.length]) ? 1 : 2;
+  }
+  return rating;
+}
+
+// Rates how well a text matches a search. The whole phrase adds to the ratings of its words.
+function relevance(text, words) {
+  const folded = fold(text);
+  return [words.join(' '), ...words].reduce((sum, term) => sum + rate(folded, term), 0);
+}
+
+// Divides each paragraph into passages that overlap by half, so that no phrase is cut in all of them.
+function passages(text) {
+  return text.split('\n').flatMap(line => {
+    const halves = line.match(/.{1,120}(?=\s|$)|.{1,120}/gu) ?? [];
+    return halves.length < 2 ? halves : halves.slice(1).map((half, i) => halves[i] + half);
+  });
+}
+
+// Returns a paragraph that quotes a passage, with the words highlighted.
+function excerpt(passage, words) {
+  const paragraph = Object.assign(document.createElement('p'), { className: 'excerpt', dir: 'auto' });
   for (const token of passage.split(/([\s、。，]+)/)) {
     const matches = words.some(each => fold(token).includes(each));
     paragraph.append(matches ? Object.assign(document.createElement('mark'), { textContent: token }) : token);
@@ -129,11 +152,19 @@ function excerpt(text, word, words) {
   return paragraph;
 }
 
-// Shows why an article matches, unless its title, site, id or lead already does.
+// Quotes the passage that matches best, unless the article's title, site, id and lead already show as much.
 function explainMatch(item, words) {
-  const visible = fold(all('b, bdi, p', item).map(part => part.textContent).join(' '));
-  const word = words.find(each => !visible.includes(each));
-  if (word) item.querySelector('details').before(excerpt(item.querySelector('blockquote').textContent, word, words));
+  const visible = all('b, bdi, p', item).map(part => part.textContent).join(' ');
+  const text = item.querySelector('blockquote').textContent;
+  const [shown, whole] = [visible, text].map(fold);
+  const missing = words.filter(word => rate(shown, word) < rate(whole, word));
+  const explains = passage => !missing.length || missing.some(word => rate(fold(passage), word) > rate(shown, word));
+  let best = { passage: '', rating: missing.length ? 0 : relevance(visible, words) };
+  for (const passage of passages(text).filter(explains)) {
+    const rating = relevance(passage, words);
+    if (rating > best.rating) best = { passage, rating };
+  }
+  if (best.passage) item.querySelector('details').before(excerpt(best.passage, words));
 }
 
 // Adds search and paging to a list of articles.
@@ -149,7 +180,7 @@ function browse(section) {
     let matches = 0;
     items.forEach((item, i) => { item.hidden = !words.every(word => text(i).includes(word)) || ++matches > limit; });
     all('.excerpt', section).forEach(old => old.remove());
-    items.filter(item => !item.hidden).forEach(item => explainMatch(item, words));
+    if (words.length) items.filter(item => !item.hidden).forEach(item => explainMatch(item, words));
     const phrase = /[\p{L}\p{N}]/u.test(search.value) ? shellQuote(search.value.trim()) : 'PHRASE';
     all('.phrase', section).forEach(span => { span.textContent = phrase; });
     more.hidden = matches <= limit;

@@ -73,7 +73,7 @@ record CleaningTally(
 
     private void count(CleanedArticle article) {
         outcomes.count(article);
-        summary.add(article, skipsOffTopic);
+        summary.add(article);
     }
 
     /** Saves an article that could not be cleaned with the rejects, because it may be in no other output. */

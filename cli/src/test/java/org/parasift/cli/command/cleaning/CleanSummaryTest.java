@@ -34,9 +34,17 @@ class CleanSummaryTest {
                     .contains("dropped 0 as off-topic", "1 emptied");
             assertThat(report()).content().contains("dropped 0 as off-topic");
         }
-        assertThat(clean(FOOTBALL, "--any-topic", "--drop", "the", "--skip-off-topic")
+        assertThat(clean(FOOTBALL, "--any-topic", "--drop", "the", "--skip-off-topic", "--report", report())
                         .err())
-                .contains("kept 0", "1 left out");
+                .contains("kept 0, dropped 0 as off-topic, emptied 1", "1 left out");
+        assertThat(report()).content().contains("kept 0, dropped 0 as off-topic, emptied 1");
+    }
+
+    @Test
+    void anEmptiedLineIsNotKept() {
+        assertThat(clean("The talks go on.\nAn advert\n", "--from=lines", "--drop=advert")
+                        .err())
+                .contains("kept 1, dropped 0 as off-topic, emptied 1 as boilerplate");
     }
 
     @Test

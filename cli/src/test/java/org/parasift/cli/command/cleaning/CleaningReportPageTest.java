@@ -142,6 +142,48 @@ class CleaningReportPageTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("ci")
+    void searchQuotesTheBestPassageAndIgnoresTheShapeOfQuotationMarks() throws IOException, InterruptedException {
+        String early = "The redundant cardboard of the team stands in Tirana.";
+        String late = "The fans called the red card in the cup final “a joke” – Iran’s referee did not.";
+        clean("id,text\n" + Csv.line("a", FOOTBALL + "\n" + FOOTBALL + "\n" + early + "\n" + late));
+        try (Browser browser = open()) {
+            for (String query : List.of("red card", "card", "iran", "\"a joke\" - iran's", "team card final")) {
+                browser.value("document.querySelector('#dropped [type=search]').value = ''");
+                browser.click("#dropped [type=search]");
+                browser.type(query);
+                assertThat(browser.value("document.querySelector('.excerpt')?.textContent"))
+                        .as(query)
+                        .isEqualTo(late);
+            }
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void emptiedArticlesAreNotKeptInTheReportOrTheSummary() throws IOException {
+        String table = "id,text\n"
+                + Csv.line("talks", TALKS)
+                + Csv.line("football", FOOTBALL)
+                + Csv.line("error", "404 Not Found\nThe page you requested could not be found.")
+                + Csv.line("boilerplate", "Sign up for our newsletter\nAll rights reserved")
+                + Csv.line("blank", "");
+        String summary = "5 articles: kept 1, dropped 1 as off-topic, emptied 2 as boilerplate, 1 had no text";
+        assertThat(Run.in(root, table, "clean", "-", "--from=csv", "--to=csv").err())
+                .contains("read      " + summary + "\n");
+        String page = clean(table, "--topic-threshold=0.1");
+        assertThat(page)
+                .contains(summary, "<b>0</b> kept for review", "<b>1</b> on-topic", "<b>3</b> left without text")
+                .contains("<td>1</td><td>this run", "had no text</th><td>1")
+                .doesNotContain("Articles under review");
+        assertThat(matches(page, "</label></th><td>(\\d+)")).isSubsetOf("0", "1", "2");
+        assertThat(clean(table, "--topic-threshold=0.9"))
+                .contains("1 had no text")
+                .doesNotContain("removed part of");
+    }
+
+    @Test
     void anEmptyTextDoesNotStopTheReport() throws IOException {
         assertThat(clean("id,text\n" + Csv.line("a", " ") + Csv.line("b", FOOTBALL)))
                 .contains("</html>");

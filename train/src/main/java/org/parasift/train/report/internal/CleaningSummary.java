@@ -15,6 +15,9 @@ import org.parasift.text.Paragraph;
 public final class CleaningSummary {
     private final Counts all = new Counts();
     private final Counts kept = new Counts();
+    private long dropped;
+    private long emptied;
+    private long blank;
     private long doubtfulParagraphs;
     private long doubtfulSegments;
 
@@ -42,19 +45,30 @@ public final class CleaningSummary {
         }
     }
 
-    /** Counts an article. It is kept unless the {@linkplain CleanedArticle#isDroppedByTopicFilter topic filter dropped it}. */
+    /** Counts an article. It is kept only if some of its text remains. */
     public void add(CleanedArticle article) {
-        add(article, false);
-    }
-
-    /** Counts an article of a run that may leave out empty off-topic articles, which it does even without the filter. */
-    public void add(CleanedArticle article, boolean skipsOffTopic) {
         all.add(article);
-        boolean dropped = skipsOffTopic ? article.isDroppedAsOffTopic() : article.isDroppedByTopicFilter();
-        if (!dropped) {
+        if (hasTextLeft(article)) {
             kept.add(article);
             countDoubts(article);
+        } else if (isBlank(article)) {
+            blank++;
+        } else if (article.isDroppedByTopicFilter()) {
+            dropped++;
+        } else {
+            emptied++;
         }
+    }
+
+    /** Returns whether any text of an article is written. */
+    public static boolean hasTextLeft(CleanedArticle article) {
+        boolean hasParagraph = article.removedCount() < article.verdicts().size() && !isBlank(article);
+        return hasParagraph || !article.textWithKeptFields().isBlank();
+    }
+
+    /** Returns whether an article had no text before cleaning, like an empty row of a table. */
+    public static boolean isBlank(CleanedArticle article) {
+        return article.original().text().isBlank();
     }
 
     private void countDoubts(CleanedArticle article) {
@@ -85,13 +99,15 @@ public final class CleaningSummary {
 
     /** Returns the number of articles that were dropped as off-topic. */
     public long dropped() {
-        return all.articles - kept.articles;
+        return dropped;
     }
 
-    /** Describes the articles: {@code 3 articles: kept 2, dropped 1 as off-topic}. */
+    /** Describes the articles: {@code 3 articles: kept 2, dropped 1 as off-topic}, and any others without text. */
     public String read() {
-        return count(all.articles, "article") + ": kept " + grouped(kept.articles) + ", dropped " + grouped(dropped())
-                + " as off-topic";
+        return count(all.articles, "article") + ": kept " + grouped(kept.articles) + ", dropped " + grouped(dropped)
+                + " as off-topic"
+                + (emptied == 0 ? "" : ", emptied " + grouped(emptied) + " as boilerplate")
+                + (blank == 0 ? "" : ", " + grouped(blank) + " had no text");
     }
 
     /** Describes all removed text, including that of dropped articles: {@code 6 of 12 paragraphs (39.5% of the text)}. */
@@ -99,9 +115,9 @@ public final class CleaningSummary {
         return all.removed();
     }
 
-    /** Describes the text removed from the kept articles; empty if all or none were kept. */
+    /** Describes the text removed from the kept articles; empty if none was kept, or no other had text. */
     public Optional<String> removedFromKept() {
-        return kept.articles == 0 || dropped() == 0 ? Optional.empty() : Optional.of(kept.removed());
+        return kept.articles == 0 || dropped + emptied == 0 ? Optional.empty() : Optional.of(kept.removed());
     }
 
     /** Describes the doubtful text, if there is any: {@code kept 3 paragraphs that may be spam}. */
