@@ -10,33 +10,44 @@ import java.util.stream.Stream;
 public final class DesktopBrowser {
     private DesktopBrowser() {}
 
-    /** Opens an address with the system's browser. Returns false if there is no desktop or browser. */
-    public static boolean open(String address) {
-        List<String> command = command(System.getProperty("os.name", ""), System.getenv());
-        if (command.isEmpty()) {
-            return false;
-        }
+    /** Returns whether there is a desktop on which a browser could open. */
+    public static boolean isAvailable() {
+        return !command().isEmpty();
+    }
+
+    /** Opens an address on an {@linkplain #isAvailable available} desktop. A failure may be reported later, on another thread. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the program may run as long as the browser
+    public static void open(String address, Runnable onFailure) {
         try {
-            new ProcessBuilder(
-                            Stream.concat(command.stream(), Stream.of(address)).toList())
+            new ProcessBuilder(Stream.concat(command().stream(), Stream.of(address))
+                            .toList())
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return true;
+                    .start()
+                    .onExit()
+                    .thenAccept(opener -> {
+                        if (opener.exitValue() != 0) {
+                            onFailure.run();
+                        }
+                    });
         } catch (IOException e) {
-            return false; // the address is printed, too
+            onFailure.run();
         }
     }
 
-    static List<String> command(String system, Map<String, String> environment) {
-        String name = system.toLowerCase(Locale.ROOT);
-        if (name.startsWith("windows")) {
+    private static List<String> command() {
+        String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
+        if (system.startsWith("windows")) {
             return List.of("rundll32", "url.dll,FileProtocolHandler");
         }
-        if (name.startsWith("mac")) {
+        if (system.startsWith("mac")) {
             return List.of("open");
         }
-        boolean desktop = environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY");
-        return desktop ? List.of("xdg-open") : List.of();
+        Map<String, String> environment = System.getenv();
+        if (!environment.containsKey("DISPLAY") && !environment.containsKey("WAYLAND_DISPLAY")) {
+            return List.of();
+        }
+        // xdg-open may start the browser as its child, which Ctrl-C would close unless it has a session of its own.
+        return system.startsWith("linux") ? List.of("setsid", "xdg-open") : List.of("xdg-open");
     }
 }

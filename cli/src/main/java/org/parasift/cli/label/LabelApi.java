@@ -22,7 +22,6 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.output.Figures;
-import org.parasift.cli.output.ShellWords;
 import org.parasift.train.adapt.DecisionChange;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
@@ -57,7 +56,7 @@ public final class LabelApi implements AutoCloseable {
     private final Path file;
     private final Path model;
     private final Output output;
-    private final List<String> inputs;
+    private final String command;
     private final boolean blind;
     private final Set<Integer> skipped = new HashSet<>();
     private final CountDownLatch end = new CountDownLatch(1);
@@ -66,30 +65,15 @@ public final class LabelApi implements AutoCloseable {
      * Creates the API and starts training on any existing labels in the background.
      *
      * @param file the label file
-     * @param inputs the input files and folders, for the command that the page displays
+     * @param command the command that cleans the input with the adapted model
      * @param model the file that {@code output} writes
+     * @param blind whether to show the articles in random order and without suggestions, for labelling a test set
      */
     public LabelApi(
             Labelling labelling,
             ParagraphClassifier classifier,
             Path file,
-            List<String> inputs,
-            Path model,
-            Output output)
-            throws IOException {
-        this(labelling, classifier, file, inputs, model, output, false);
-    }
-
-    /**
-     * Creates the API, optionally for labelling a test set.
-     *
-     * @param blind whether to show the articles in random order and without suggestions
-     */
-    public LabelApi(
-            Labelling labelling,
-            ParagraphClassifier classifier,
-            Path file,
-            List<String> inputs,
+            String command,
             Path model,
             Output output,
             boolean blind)
@@ -98,7 +82,7 @@ public final class LabelApi implements AutoCloseable {
         this.labelling = labelling;
         this.training = new SiteTraining(classifier, labelling.articles(), Set.copyOf(labelling.labelled()));
         this.file = file;
-        this.inputs = List.copyOf(inputs);
+        this.command = command;
         this.model = model;
         this.output = output;
         teach();
@@ -204,7 +188,6 @@ public final class LabelApi implements AutoCloseable {
         if (!kind.isEmpty() && !(KINDS.contains(kind) && label.equals(SPAM))) {
             throw new IllegalArgumentException("kind " + kind + " is not valid for label " + label);
         }
-        boolean wasDone = labelling.isDone(article);
         int last = request.has("last")
                 ? number(request, "last", labelling.rows(article).size())
                 : paragraph;
@@ -213,9 +196,7 @@ public final class LabelApi implements AutoCloseable {
         }
         Sure sure = request.path("sure").asBoolean(true) ? Sure.YES : Sure.NO;
         labelling.label(article, paragraph, last, label, kind, sure);
-        if (wasDone || labelling.isDone(article)) {
-            teach();
-        }
+        teach();
         return changed(article, paragraph);
     }
 
@@ -275,13 +256,14 @@ public final class LabelApi implements AutoCloseable {
     }
 
     private ObjectNode state() {
+        boolean working = training.isWorking(); // read first, or an outdated lesson could pass for the last one
         SiteTraining.Lesson lesson = training.lesson();
         ObjectNode state = JSON.createObjectNode();
         state.put("file", file.toString())
                 .put("articles", labelling.size())
                 .put("done", labelling.done())
                 .put("learned", lesson.labelled())
-                .put("working", training.isWorking())
+                .put("working", working)
                 .put("failure", training.failure())
                 .put("settled", lesson.latest().isSettled())
                 .put("lately", lesson.latest().articles())
@@ -305,6 +287,7 @@ public final class LabelApi implements AutoCloseable {
                     .put("id", first.article().id())
                     .put("title", labelling.title(number))
                     .put("first", first.text())
+                    .put("done", labelling.isDone(number))
                     .put("unsure", unsure);
         }
         long accepted =
@@ -362,7 +345,7 @@ public final class LabelApi implements AutoCloseable {
                 .forEach(group -> missed.add(group.problem() + ". " + group.advice()));
         if (objection.isEmpty() || anyway) {
             output.write(lesson.classifier().model());
-            answer.put("model", model.toString()).put("command", command());
+            answer.put("model", model.toString()).put("command", command);
         }
         return answer;
     }
@@ -371,19 +354,12 @@ public final class LabelApi implements AutoCloseable {
         return change.after() == Decision.DROP;
     }
 
-    /** Builds the command that cleans the input with the adapted model. */
-    private String command() {
-        List<String> words = new ArrayList<>(List.of("parasift", "clean", "-m", model.toString()));
-        words.addAll(inputs);
-        String table =
-                inputs.size() == 1 ? inputs.get(0).replaceFirst("\\.(csv|tsv|jsonl)(\\.\\w+)?$", ".clean.$1") : "";
-        words.addAll(table.isEmpty() || inputs.contains(table) ? List.of("--out-dir", "clean/") : List.of("-o", table));
-        return ShellWords.line(words);
-    }
-
     /** Returns the message printed on exit. */
     public String summary() {
-        return Figures.count(labelling.done(), "article") + " labelled in " + file;
+        int done = labelling.done();
+        int unfinished = labelling.labelled().size() - done;
+        return Figures.grouped(done) + " of " + Figures.count(labelling.size(), "article") + " done"
+                + (unfinished > 0 ? ", and " + Figures.grouped(unfinished) + " unfinished," : "") + " in " + file;
     }
 
     @Override

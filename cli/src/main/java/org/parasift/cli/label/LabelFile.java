@@ -12,12 +12,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.parasift.io.internal.write.Csv;
+import org.parasift.io.document.Format;
+import org.parasift.io.internal.write.TableLines;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -52,14 +54,22 @@ public final class LabelFile {
         this.path = path;
     }
 
-    /** Reads the file, which may be missing. Throws {@link InputException} if rewriting it would lose data. */
+    /** Reads the file, which may be missing. Throws {@link InputException} if rewriting it would lose data, or a new file's name promises another format. */
     public static LabelFile open(Path path) throws IOException {
         LabelFile file = new LabelFile(path);
         if (Files.exists(path) && (Files.isDirectory(path) || Files.size(path) > 0)) {
             file.read();
+        } else if (isNamedLikeAnotherFormat(path)) {
+            throw new InputException(
+                    path.toString(), 0, "a label file is a plain table", "a name that ends in .csv or .tsv");
         }
         file.state = file.state();
         return file;
+    }
+
+    private static boolean isNamedLikeAnotherFormat(Path path) {
+        String name = path.toString().toLowerCase(Locale.ROOT);
+        return Format.of(name).isPresent() && !name.matches("(?s).*\\.(csv|tsv|tab|txt)");
     }
 
     private void read() throws IOException {
@@ -108,7 +118,9 @@ public final class LabelFile {
                 .boxed()
                 .toList();
         StringBuilder text = new StringBuilder();
-        table.forEach(row -> text.append(Csv.line(used.stream().map(row::get).toArray())));
+        boolean tabs = Format.of(path.toString()).equals(Optional.of(Format.TSV));
+        TableLines lines = new TableLines(tabs ? '\t' : ',');
+        table.forEach(row -> lines.append(text, used.stream().map(row::get).toArray()));
         AtomicFile.writeToDisk(path, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
         state = state();
         rows.putAll(next);

@@ -16,9 +16,9 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.Resources;
 
@@ -40,6 +40,9 @@ public final class LabelServer implements AutoCloseable {
             "/label.css", "text/css; charset=utf-8",
             "/label.js", "text/javascript; charset=utf-8");
 
+    /** The port is not checked, because a forwarded one may have any number. */
+    private static final Pattern THIS_MACHINE = Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]{1,5})?");
+
     private static final int MAX_REQUEST_BYTES = 1 << 20;
     private static final int THREADS = 4;
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -47,7 +50,6 @@ public final class LabelServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads;
     private final LabelApi api;
-    private final Set<String> hosts;
     private final String token = secret();
     private final String key = secret();
     private boolean tokenIsUsed;
@@ -55,8 +57,6 @@ public final class LabelServer implements AutoCloseable {
     private LabelServer(HttpServer server, LabelApi api) {
         this.server = server;
         this.api = api;
-        int port = server.getAddress().getPort();
-        this.hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
         this.threads = Executors.newFixedThreadPool(THREADS, SiteTraining::daemon);
     }
 
@@ -127,7 +127,7 @@ public final class LabelServer implements AutoCloseable {
         Headers headers = exchange.getRequestHeaders();
         String path = exchange.getRequestURI().getPath();
         String host = one(headers, "Host");
-        if (!hosts.contains(host)) {
+        if (!THIS_MACHINE.matcher(host).matches()) {
             return Reply.refused(403, "invalid Host header");
         }
         if (exchange.getRequestMethod().equals("GET")) {
@@ -154,7 +154,8 @@ public final class LabelServer implements AutoCloseable {
                 return exchangeToken(request.path("token").asText());
             }
             if (!isSame(authorization, "Bearer " + key)) {
-                return Reply.refused(401, "missing or invalid key");
+                return Reply.refused(
+                        401, "This page is not connected. Open the link that parasift label printed last.");
             }
             JsonNode answer = api.answer(endpoint, request);
             return answer == null ? Reply.refused(404, "unknown endpoint") : Reply.json(200, answer);
@@ -167,8 +168,13 @@ public final class LabelServer implements AutoCloseable {
 
     /** Exchanges the token for the key, once. */
     private synchronized Reply exchangeToken(String offered) {
-        if (tokenIsUsed || !isSame(offered, token)) {
-            return Reply.refused(401, "this link has already been used");
+        if (!isSame(offered, token)) {
+            return Reply.refused(
+                    401, "This link is incomplete or from an earlier run. Open the link that was printed last.");
+        }
+        if (tokenIsUsed) {
+            return Reply.refused(
+                    401, "This link has been opened in another browser. For a new one, restart parasift label.");
         }
         tokenIsUsed = true;
         return Reply.json(200, JSON.createObjectNode().put("key", key));

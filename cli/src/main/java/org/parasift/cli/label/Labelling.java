@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Sure;
 
 /**
@@ -40,24 +41,47 @@ public final class Labelling {
     private final int replaced;
 
     /**
-     * Combines the articles of the label file with those of the input. If both have an article with the same ID, the
-     * label file's text is used, because the labels belong to it.
+     * Combines the articles of the label file with those of the input. An article is recognized by its text, because an
+     * ID may be only a row number. If the input has an edited copy under the same ID, the label file's text is used,
+     * because the labels belong to it. A different article with that ID gets another.
      */
     public Labelling(LabelFile file, Collection<Source> crawl) {
         this.file = file;
-        file.rows().values().forEach(this::add);
-        int others = 0;
+        Map<List<String>, Integer> byText = new HashMap<>();
+        for (List<Example> rows : file.rows().values()) {
+            byText.putIfAbsent(texts(rows.get(0).article()), articles.size());
+            add(rows);
+        }
+        int edited = 0;
         for (Source source : crawl) {
-            Integer known = numbers.get(source.article.id());
-            if (known == null) {
-                add(unlabelled(source));
-            } else if (!texts(articles.get(known)).equals(texts(unlabelled(source)))) {
-                others++;
-            } else if (title(known).isEmpty()) { // older label files have no titles
-                articles.set(known, withTitle(articles.get(known), source.title));
+            Integer known = byText.get(texts(source.article));
+            if (known != null) {
+                if (title(known).isEmpty()) { // older label files have no titles
+                    articles.set(known, withTitle(articles.get(known), source.title));
+                }
+            } else if (isEditedCopy(source.article)) {
+                edited++;
+            } else {
+                add(unlabelled(withFreeId(source.article), source));
             }
         }
-        this.replaced = others;
+        this.replaced = edited;
+    }
+
+    private boolean isEditedCopy(Article article) {
+        List<Example> rows = file.rows().get(article.id());
+        return rows != null
+                && !Sketches.of(List.of(rows.get(0).article()))
+                        .copies(List.of(article))
+                        .isEmpty();
+    }
+
+    private Article withFreeId(Article article) {
+        String id = article.id();
+        for (int copy = 2; numbers.containsKey(id); copy++) {
+            id = article.id() + " (" + copy + ")";
+        }
+        return new Article(id, article.text(), article.paragraphs());
     }
 
     private void add(List<Example> rows) {
@@ -65,9 +89,9 @@ public final class Labelling {
         articles.add(rows);
     }
 
-    private static List<Example> unlabelled(Source source) {
-        List<Example> rows = source.article.paragraphs().stream()
-                .map(paragraph -> new Example(source.article, paragraph.index(), "", "", Sure.NO, source.site, 0))
+    private static List<Example> unlabelled(Article article, Source source) {
+        List<Example> rows = article.paragraphs().stream()
+                .map(paragraph -> new Example(article, paragraph.index(), "", "", Sure.NO, source.site, 0))
                 .toList();
         return withTitle(rows, source.title);
     }
@@ -79,11 +103,11 @@ public final class Labelling {
                 .toList();
     }
 
-    private static List<String> texts(List<Example> rows) {
-        return rows.stream().map(Example::text).toList();
+    private static List<String> texts(Article article) {
+        return article.paragraphs().stream().map(article::text).toList();
     }
 
-    /** Returns the number of input articles whose text differs from the label file's. */
+    /** Returns the number of input articles that are edited copies of one in the label file. */
     public int replaced() {
         return replaced;
     }
@@ -203,17 +227,15 @@ public final class Labelling {
         return Optional.of(new int[] {last.article, last.paragraph});
     }
 
-    /** Returns the completed articles as labelled data, in file order. */
+    /** Returns the labelled data, in file order. As for the commands that read the file, unfinished articles count. */
     public synchronized Corpus corpus(String name) throws IOException {
-        List<Example> rows = labelled().stream()
-                .filter(this::isDone)
-                .flatMap(article -> rows(article).stream())
+        List<List<Example>> counted = labelled().stream()
+                .map(this::rows)
+                .filter(rows -> rows.stream().anyMatch(Example::counts))
                 .toList();
-        List<Article> done = rows.stream()
-                .filter(row -> row.paragraph() == 0)
-                .map(Example::article)
-                .toList();
-        return new Corpus(name, name, false, done, rows, file.hash(), 0);
+        List<Article> own = counted.stream().map(rows -> rows.get(0).article()).toList();
+        List<Example> examples = counted.stream().flatMap(List::stream).toList();
+        return new Corpus(name, name, false, own, examples, file.hash(), 0);
     }
 
     /** Returns the indexes of the articles that have any label, in file order. */

@@ -8,6 +8,10 @@ const NOTICES = {
   unsupported: 'The model cannot find or learn boilerplate in this text.',
 };
 const KEY = 'parasift-key';
+// The requests that change the label file.
+const CHANGES = ['label', 'label-all', 'finish', 'undo'];
+// An article cannot be accepted in its first milliseconds on the screen, when the user has not seen it.
+const GLANCE = 400;
 const by = id => document.getElementById(id);
 
 let key = '';
@@ -18,11 +22,15 @@ let anchor = 0;
 let curve = [];
 let waiting = 0;
 let listed = '';
+let advancing = false;
 let last = Promise.resolve();
 
 // ---- server requests
 
+class NoServer extends Error {}
+
 async function ask(question, what = {}) {
+  const loss = CHANGES.includes(question) ? 'Your last change was not saved. ' : '';
   let answer;
   try {
     answer = await fetch('api/' + question, {
@@ -31,14 +39,11 @@ async function ask(question, what = {}) {
       body: JSON.stringify(what),
     });
   } catch (e) {
-    throw new Error('The server has stopped. Your labels are saved. Run parasift label again to continue.');
+    throw new NoServer(loss + 'The server does not answer. To continue, run parasift label again and open its new link.');
   }
   const json = await answer.json();
-  if (!answer.ok) {
-    throw new Error(answer.status === 401
-      ? 'This link has already been used or has expired. Restart parasift label to get a new one. Your labels are saved.'
-      : json.error);
-  }
+  if (!answer.ok) throw new Error(loss + json.error);
+  if (loss) by('tried').replaceChildren(); // it describes a model of the earlier labels
   return json;
 }
 
@@ -53,6 +58,17 @@ function move(task) {
   last = last.then(task);
 }
 
+// Leaves an article. A second request, as from a double click, is ignored until the next one has been seen.
+function advance(task) {
+  if (advancing) return;
+  const set = now => {
+    advancing = now;
+    by('accept').ariaDisabled = now ? 'true' : null;
+  };
+  set(true);
+  inTurn(task).then(() => setTimeout(set, GLANCE, false));
+}
+
 function complain(message) {
   by('message').hidden = !message;
   by('message').textContent = message;
@@ -62,20 +78,23 @@ function say(message) {
   by('status').textContent = message;
 }
 
-async function start() {
+// Gets the key. If the link fails, this browser may have opened it before, and then its stored key works.
+async function connect() {
   const token = location.hash.slice(1);
-  if (token) {
-    history.replaceState(null, '', location.pathname);
-    try {
-      key = (await ask('key', { token })).key;
-      localStorage.setItem(KEY, key);
-    } catch (e) {
-      key = localStorage.getItem(KEY) || '';
-    }
-  } else {
-    key = localStorage.getItem(KEY) || '';
-  }
+  key = localStorage.getItem(KEY) || '';
+  if (!token) return;
+  history.replaceState(null, '', location.pathname);
   try {
+    key = (await ask('key', { token })).key;
+    localStorage.setItem(KEY, key);
+  } catch (refusal) {
+    await ask('state').catch(() => { throw refusal; });
+  }
+}
+
+async function start() {
+  try {
+    await connect();
     await show(await ask('next'));
   } finally {
     by('loading').hidden = true;
@@ -254,9 +273,9 @@ const ACTIONS = {
   x: () => inTurn(() => labelAll('spam')),
   u: () => inTurn(() => article && label(shown(article.paragraphs[chosen]), '', false)),
   z: () => inTurn(undo),
-  s: () => inTurn(skip),
+  s: () => advance(skip),
   t: () => toggle(),
-  Enter: () => inTurn(finish),
+  Enter: () => advance(finish),
   '?': () => by('help').showModal(),
 };
 KINDS.forEach((kind, i) => { ACTIONS[i + 1] = () => inTurn(() => label('spam', kind)); });
@@ -279,7 +298,8 @@ document.addEventListener('keydown', event => {
 function press(button, key) {
   button.addEventListener('click', event => {
     if (event.detail) by('article').focus({ preventScroll: true });
-    ACTIONS[key]();
+    const isDoubleClick = event.detail > 1 && (key === 'Enter' || key === 's');
+    if (!isDoubleClick) ACTIONS[key]();
   });
 }
 
@@ -297,7 +317,7 @@ KINDS.forEach((kind, i) => {
 
 function state(now) {
   by('done').textContent = now.done;
-  by('done-noun').textContent = now.done === 1 ? 'article done' : 'articles done';
+  by('total').textContent = 'of ' + count(now.articles, 'article') + ' done';
   by('busy').hidden = !now.working;
   const figure = now.figure;
   by('figure').hidden = !figure;
@@ -322,7 +342,7 @@ function state(now) {
   by('settled').hidden = !now.settled;
   by('settled').textContent = 'You can stop: the last ' + count(now.lately, 'article') + ' changed the prediction for '
     + now.changedLately + ' of ' + count(now.paragraphs, 'paragraph') + '. More labels are unlikely to help.';
-  by('try').disabled = now.done === 0;
+  by('try').disabled = now.labels === 0;
   listLabelled(now.labelled);
   if (now.failure) complain('Training failed: ' + now.failure);
   clearTimeout(waiting);
@@ -337,6 +357,7 @@ function listLabelled(labelled) {
   by('labelled').replaceChildren(...labelled.map(one => {
     const item = make('li');
     const button = make('button');
+    if (!one.done) button.append(make('strong', '', 'unfinished'), ' · ');
     if (one.unsure) button.append(make('strong', '', one.unsure + ' unsure'), ' · ');
     const name = one.title || one.first;
     button.append(name.length > 80 ? name.slice(0, 80) + '…' : name);
@@ -437,7 +458,10 @@ async function tryIt(anyway = false) {
         by('try').focus();
         inTurn(() => tryIt(true));
       });
-      parts.push(make('p', '', 'The adapted model ' + tried.objection + ', so it was not saved. Check your labels, or label a few more articles.'), save);
+      const refusal = 'The adapted model ' + tried.objection + ', so it was not saved. Check your labels, or label a few more articles.';
+      const choice = make('p');
+      choice.append(save);
+      parts.unshift(make('p', '', refusal), choice);
     } else {
       if (tried.objection) parts.push(make('p', '', 'The adapted model ' + tried.objection + '.'));
       else if (tried.unknown) parts.push(make('p', '', 'It is not yet clear whether the adapted model is better. Review its changes below before you use it.'));
@@ -474,10 +498,13 @@ by('try').addEventListener('click', () => {
 by('panel-open').addEventListener('click', toggle);
 by('help-open').addEventListener('click', () => by('help').showModal());
 by('end').addEventListener('click', () => inTurn(async () => {
-  await ask('end').catch(() => {});
   by('help').close();
+  // The server may stop before it answers.
+  await ask('end').catch(e => { if (!(e instanceof NoServer)) throw e; });
   article = null;
   by('head').hidden = true;
   by('article').replaceChildren(make('p', 'welcome', 'The server has stopped. You can close this page.'));
 }));
+// The link of a restarted server differs only in its fragment, for which a browser loads no new page.
+addEventListener('hashchange', () => location.reload());
 inTurn(start);

@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -127,12 +130,71 @@ class LabelFileTest {
     }
 
     @Test
-    void labelledTextWinsOverChangedInput() throws IOException {
-        open().label(1, 0, "on-topic", "", Sure.YES);
-        Article fresh = Article.of("strike", List.of("Strike ends"));
-        Labelling later =
-                new Labelling(LabelFile.open(folder.resolve("site.csv")), List.of(new Labelling.Source(fresh, "")));
+    void labelledTextWinsOverAnEditedCopy() throws IOException {
+        Article labelled = Stories.offTopic().get(0);
+        open("site.csv", labelled).label(0, 0, "on-topic", "", Sure.YES);
+        Article edited = Article.of(labelled.id(), List.of(labelled.text(0), labelled.text(1), "Share this"));
+        Labelling later = open("site.csv", edited);
         assertThat(later.replaced()).isEqualTo(1);
-        assertThat(later.articles()).extracting(article -> article.text(0)).containsExactly("Strike begins");
+        assertThat(later.articles()).extracting(article -> article.text(2)).containsExactly(Stories.PROMPT);
+    }
+
+    /** The id of a row without one is its number. */
+    @Test
+    void aRowThatTakesTheIdOfALabelledOneIsOffered() throws IOException {
+        Article talks = Article.of("in:1", List.of("Talks end"));
+        open("site.csv", talks).label(0, 0, "on-topic", "", Sure.YES);
+        Article[] shifted = {Article.of("in:1", List.of("Strike begins")), Article.of("in:2", List.of("Talks end"))};
+        Labelling later = open("site.csv", shifted);
+        assertThat(later.replaced()).isZero();
+        assertThat(later.articles()).extracting(one -> one.text(0)).containsExactly("Talks end", "Strike begins");
+        assertThat(later.labelled()).containsExactly(0);
+
+        later.label(1, 0, "spam", "", Sure.YES);
+        Labelling last = open("site.csv", shifted);
+        assertThat(last.articles()).extracting(Article::id).containsExactly("in:1", "in:1 (2)");
+        assertThat(last.done()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"site.csv", "site.tsv"})
+    void aFormulaStaysTextAndIsResumed(String name) throws IOException {
+        Article article = Article.of("=a", List.of("=1+1", "'=1+1", "- Talks end"));
+        open(name, article).finish(0, 0, List.of("spam", "spam", "on-topic"));
+        assertThat(folder.resolve(name)).content().doesNotContainPattern("(?m)(^|[,\t])\"?[=-]");
+        assertThat(open(name, article).articles()).containsExactly(article);
+    }
+
+    @Test
+    void aTsvFileHasTabs() throws IOException {
+        Article article = Article.of("a", List.of("\"Talks\" end, again", "One\tcell", "\"Quoted\""));
+        open("site.tsv", article).finish(0, 0, List.of("on-topic", "on-topic", "spam"));
+        assertThat(folder.resolve("site.tsv")).content().startsWith("article\tparagraph\tlabel\t");
+        Labelling later = open("site.tsv", article);
+        assertThat(later.articles()).extracting(Article::text).containsExactly(article.text());
+        assertThat(later.done()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"site.jsonl", "site.xlsx", "site.csv.gz"})
+    void aNewFileMayNotBeNamedLikeAnotherFormat(String name) {
+        assertThatThrownBy(() -> LabelFile.open(folder.resolve(name)))
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining("ends in .csv or .tsv");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"site.tsv", "site.jsonl"})
+    void aFileWithCommasIsResumedWhateverItsName(String name) throws IOException {
+        Files.writeString(
+                folder.resolve(name), "article,paragraph,label,kind,sure,site,text\nold,0,spam,,yes,,Read more\n");
+        open(name, STRIKE).label(1, 0, "on-topic", "", Sure.YES);
+        assertThat(open(name, STRIKE).done()).isEqualTo(2);
+    }
+
+    private Labelling open(String name, Article... input) throws IOException {
+        return new Labelling(
+                LabelFile.open(folder.resolve(name)),
+                Stream.of(input).map(one -> new Labelling.Source(one, "")).toList());
     }
 }

@@ -82,6 +82,7 @@ class LabelPageTest {
             assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,on-topic,,no", "2,,,");
 
             for (int done = 1; done <= 4; done++) {
+                browser.await(Served.ACCEPTS);
                 browser.press("Enter");
                 browser.await("document.getElementById('done').textContent === '" + done + "'");
             }
@@ -100,10 +101,63 @@ class LabelPageTest {
                     .as("so few articles show no model to be worse")
                     .hasSize(1);
             assertThat(browser.value("document.querySelector('.command code').textContent"))
-                    .isEqualTo("parasift clean -m site.psm 'my crawl/' --out-dir clean/");
+                    .isEqualTo("parasift clean -m site.psm crawl/");
             assertThat(browser.value("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
                     .isEqualTo("0");
             assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aDoubleClickOrKeyPressAcceptsOneArticle() throws IOException, InterruptedException {
+        String accept = "[data-key=Enter]";
+        try (Served served = Served.start(folder.resolve("labels.csv"), articles());
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 1100, 740)) {
+            browser.await(Served.ACCEPTS);
+            browser.click(accept);
+            browser.await("document.getElementById('done').textContent === '1' && " + Served.ACCEPTS);
+            browser.click(accept, 2);
+            browser.press("k");
+            browser.await("document.querySelector('.given') !== null");
+            assertThat(browser.value("document.querySelector('.progress').textContent"))
+                    .isEqualTo("1 of 5 articles done");
+
+            browser.value("['Enter', 'Enter', 'k'].forEach(key => document.body.dispatchEvent("
+                    + "new KeyboardEvent('keydown', { key, bubbles: true })))");
+            browser.await("document.querySelectorAll('#labelled li').length >= 3");
+            assertThat(browser.value("document.querySelector('.progress').textContent"))
+                    .isEqualTo("2 of 5 articles done");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    /** WCAG requires a contrast of 4.5 for small text. */
+    @Test
+    void theKeyHintsAreLegible() throws IOException, InterruptedException {
+        String lowestContrast = """
+                (() => {
+                  const channels = colour => colour.match(/[\\d.]+/g).map(Number);
+                  const background = element => {
+                    const own = channels(getComputedStyle(element).backgroundColor);
+                    return own[3] === 0 ? background(element.parentElement) : own;
+                  };
+                  const linear = value => value <= 10 ? value / 3294.6 : ((value / 255 + .055) / 1.055) ** 2.4;
+                  const light = ([r, g, b]) => .2126 * linear(r) + .7152 * linear(g) + .0722 * linear(b) + .05;
+                  return Math.min(...[...document.querySelectorAll('kbd')].map(hint => {
+                    const { color, opacity } = getComputedStyle(hint);
+                    const back = background(hint);
+                    const text = channels(color).map((value, i) => opacity * value + (1 - opacity) * back[i]);
+                    return Math.max(light(text) / light(back), light(back) / light(text));
+                  }));
+                })()""";
+        try (Served served = Served.start(folder.resolve("labels.csv"), articles());
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 1100, 740)) {
+            browser.await(Served.ACCEPTS);
+            for (boolean dark : List.of(false, true)) {
+                browser.dark(dark);
+                assertThat(Double.parseDouble(browser.value(lowestContrast))).isGreaterThanOrEqualTo(4.5);
+            }
         }
     }
 

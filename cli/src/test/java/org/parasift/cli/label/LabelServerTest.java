@@ -83,6 +83,8 @@ class LabelServerTest {
         Map<String, String> foreign = served.headers(key);
         foreign.put("Host", "evil.example");
         assertThat(served.send("GET /", foreign, "").status()).isEqualTo(403);
+        foreign.put("Host", "localhost.evil.example:" + served.port());
+        assertThat(served.send("GET /", foreign, "").status()).isEqualTo(403);
         assertThat(folder.resolve("labels.csv")).doesNotExist();
         assertThat(withHeader("Host", "127.0.0.1:" + served.port(), key).status())
                 .isEqualTo(200);

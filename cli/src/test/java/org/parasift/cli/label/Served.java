@@ -17,6 +17,10 @@ import org.parasift.text.Article;
 
 /** A labelling server over a few articles, and a raw HTTP client for it. */
 final class Served implements AutoCloseable {
+    /** An expression that is true once the page shows an article and lets the user accept it. */
+    static final String ACCEPTS =
+            "document.querySelector('.paragraph') !== null && !document.querySelector('[data-key=Enter]').ariaDisabled";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     final LabelServer server;
@@ -48,6 +52,17 @@ final class Served implements AutoCloseable {
 
     static Served start(Path labels, List<Article> articles, boolean blind, ParagraphClassifier classifier)
             throws IOException {
+        return start(labels, articles, blind, classifier, 0);
+    }
+
+    /** Starts a server with the built-in model on a given port. */
+    static Served startOn(int port, Path labels, List<Article> articles) throws IOException {
+        return start(labels, articles, false, ParagraphClassifier.builtIn(), port);
+    }
+
+    private static Served start(
+            Path labels, List<Article> articles, boolean blind, ParagraphClassifier classifier, int port)
+            throws IOException {
         Labelling labelling = new Labelling(
                 LabelFile.open(labels),
                 articles.stream()
@@ -59,11 +74,11 @@ final class Served implements AutoCloseable {
                 labelling,
                 classifier,
                 labels,
-                List.of("my crawl/"),
+                "parasift clean -m site.psm crawl/",
                 Path.of("site.psm"),
                 model -> written.add(model.manifest().getOrDefault("adapted.labelled", "")),
                 blind);
-        return new Served(LabelServer.start(api, 0), api, written);
+        return new Served(LabelServer.start(api, port), api, written);
     }
 
     int port() {

@@ -127,7 +127,7 @@ public final class Browser implements AutoCloseable {
                         .put("mobile", false));
     }
 
-    void go(String address) throws InterruptedException {
+    private void go(String address) throws InterruptedException {
         call("Page.navigate", JSON.createObjectNode().put("url", address));
     }
 
@@ -135,6 +135,17 @@ public final class Browser implements AutoCloseable {
     public void reload() throws InterruptedException {
         value("window.stale = true");
         call("Page.reload", JSON.createObjectNode());
+        awaitNewPage();
+    }
+
+    /** Enters an address in the open tab, and waits until a new page has replaced the old one. */
+    public void load(String address) throws InterruptedException {
+        value("window.stale = true");
+        go(address);
+        awaitNewPage();
+    }
+
+    private void awaitNewPage() throws InterruptedException {
         String loaded = "!window.stale && document.readyState === 'complete'";
         try {
             await(loaded);
@@ -173,6 +184,11 @@ public final class Browser implements AutoCloseable {
 
     /** Scrolls to an element and clicks its centre with the mouse. */
     public void click(String selector) throws InterruptedException {
+        click(selector, 1);
+    }
+
+    /** Clicks an element as one of a series: the second click of a double click has the count 2. */
+    public void click(String selector, int count) throws InterruptedException {
         String element = "document.querySelector(" + JSON.getNodeFactory().textNode(selector) + ")";
         value(element + ".scrollIntoView({block: 'center'})");
         String box = element + ".getBoundingClientRect()";
@@ -180,7 +196,7 @@ public final class Browser implements AutoCloseable {
                 .put("x", Double.parseDouble(value(box + ".x + " + box + ".width / 2")))
                 .put("y", Double.parseDouble(value(box + ".y + " + box + ".height / 2")))
                 .put("button", "left")
-                .put("clickCount", 1);
+                .put("clickCount", count);
         call("Input.dispatchMouseEvent", event.deepCopy().put("type", "mousePressed"));
         call("Input.dispatchMouseEvent", event.put("type", "mouseReleased"));
     }

@@ -53,6 +53,8 @@ import picocli.CommandLine.Option;
                   parasift label crawl.jsonl.gz -o mysite.csv --any-topic
                   parasift label crawl/ -o mysite.csv --no-browser --port 8123""")
 public final class LabelCommand extends BaseCommand {
+    private static final int MAX_PORT = 65535;
+
     @Mixin
     private final InputOptions input = new InputOptions();
 
@@ -61,7 +63,8 @@ public final class LabelCommand extends BaseCommand {
             converter = OptionValues.LabelsPath.class,
             required = true,
             paramLabel = "LABELS.csv",
-            description = "Label file to create or continue. The adapted model is written next to it as LABELS.psm.")
+            description =
+                    "CSV or TSV label file to create or continue. The adapted model is written next to it as LABELS.psm.")
     private @Nullable Path output;
 
     @Mixin
@@ -87,6 +90,8 @@ public final class LabelCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+        check(port >= 0 && port <= MAX_PORT, "--port " + port + " (expected a port from 1 to " + MAX_PORT + ")");
+        check(!OptionValues.isDash(output), "-o requires a file, because every label is saved as you go");
         if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {
             throw new IOException(
                     "this Java runtime lacks the jdk.httpserver module (use a JDK, or a runtime image that includes it)");
@@ -102,25 +107,44 @@ public final class LabelCommand extends BaseCommand {
             console.complain("the text of " + Figures.count(labelling.replaced(), "article") + " differs from " + labels
                     + "; showing the text that was labelled");
         }
-        Path adapted = labels.resolveSibling(labels.getFileName().toString().replaceFirst("\\.csv$", "") + ".psm");
+        Path adapted = labels.resolveSibling(labels.getFileName().toString().replaceFirst("\\.[ct]sv$", "") + ".psm");
         try (LabelApi api = new LabelApi(
                         labelling,
                         ParagraphClassifier.of(CleaningLabels.STANDARD.named(read)),
                         labels,
-                        input.names(),
+                        CleanWithModel.line(spec, input, adapted),
                         adapted,
                         result -> write(CleaningLabels.of(read).named(result), adapted, labels),
                         blind);
                 LabelServer server = LabelServer.start(api, port)) {
-            console.say("page      " + server.addressWithToken());
-            boolean opened = !noBrowser && console.isTalkOnTerminal() && DesktopBrowser.open(server.addressWithToken());
-            console.say("          " + (opened ? "opening your browser" : "open it in a browser on this machine")
-                    + "; the link works once; press Ctrl-C to stop");
-            api.await();
-            console.say("labels    " + api.summary());
+            serve(api, server.addressWithToken());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
+        }
+    }
+
+    /** Waits until the user stops the server, from the page or with Ctrl-C, and prints a summary. */
+    private void serve(LabelApi api, String link) throws InterruptedException {
+        Runnable summary = () -> console.say("labels    " + api.summary());
+        Thread onCtrlC = new Thread(summary, "summary of the labels");
+        Runtime.getRuntime().addShutdownHook(onCtrlC);
+        try {
+            offer(link);
+            api.await();
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(onCtrlC);
+        }
+        summary.run();
+    }
+
+    private void offer(String link) {
+        boolean opens = !noBrowser && console.isTalkOnTerminal() && DesktopBrowser.isAvailable();
+        console.say("page      " + link);
+        console.say("          " + (opens ? "opening your browser" : "open it in a browser on this machine")
+                + "; the link works once; press Ctrl-C to stop");
+        if (opens) {
+            DesktopBrowser.open(link, () -> console.complain("could not open a browser; open the link yourself"));
         }
     }
 

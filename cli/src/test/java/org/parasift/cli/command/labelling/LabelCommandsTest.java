@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,16 @@ class LabelCommandsTest {
     }
 
     @Test
+    void labelRefusesAnImpossiblePortAndStandardOutput() {
+        for (String port : List.of("99999", "-1")) {
+            Run run = Run.in(root, "", "label", Run.SEEDS, "-o", root.resolve("l.csv"), "--port=" + port);
+            assertThat(run.code()).isEqualTo(ExitCode.WRONG_USAGE);
+            assertThat(run.err()).contains("expected a port from 1 to 65535");
+        }
+        assertThat(Run.in(root, "", "label", Run.SEEDS, "-o", "-").err()).contains("-o requires a file");
+    }
+
+    @Test
     void labelRequiresANewsModel() throws IOException {
         Path linear = root.resolve("linear.psm");
         assertThat(Run.in(root, "", "train", Run.SEEDS, "--trainer", "logistic", "-o", linear)
@@ -146,7 +157,7 @@ class LabelCommandsTest {
             String shown = "\"on-topic\",".repeat(labelled.split("\"kind\"", -1).length - 1);
             String rest = "{\"article\":0,\"paragraph\":0,\"shown\":[" + shown.substring(0, shown.length() - 1) + "]}";
             ask(page, "finish", key, rest);
-            assertThat(ask(page, "try", key, "{}")).contains("\"command\":\"parasift clean -m ");
+            assertThat(ask(page, "try", key, "{}")).contains("\"command\":\"parasift clean -m ", " --out-dir clean/");
             assertThat(ask(page, "try", key, "{}"))
                     .as("its own model may be replaced")
                     .contains("\"command\"");

@@ -1,0 +1,116 @@
+package org.parasift.cli.label;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.cli.Run;
+import org.parasift.cli.testing.Browser;
+import org.parasift.io.internal.write.Csv;
+import org.parasift.text.Article;
+
+/** Checks in a real browser that the panel's scores, model and command are what it says. */
+@Tag("slow")
+@Tag("ci")
+class ModelPanelTest {
+    @TempDir
+    Path folder;
+
+    /** The user accepts the topic filter's decision on five articles, and keeps the stories of two. */
+    @Test
+    void theOriginalModelHasTheScoresOfEvaluateAndAWorseOneIsNotSaved() throws IOException, InterruptedException {
+        Path labels = folder.resolve("labels.csv");
+        try (Served served = Served.start(labels, Stories.offTopic());
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 1100, 740)) {
+            for (int done = 1; done <= 7; done++) {
+                browser.await(Served.ACCEPTS);
+                if (done > 5) {
+                    browser.press("a");
+                }
+                browser.press("Enter");
+                browser.await("document.getElementById('done').textContent === '" + done + "'");
+            }
+            saveModel(browser);
+
+            String json = Run.in(folder, "", "evaluate", labels, "--json", "-").out();
+            JsonNode evaluated = new ObjectMapper().readTree(json).path("decisions");
+            double f1 = evaluated.path("f1").asDouble();
+            assertThat(f1).isGreaterThan(0.8);
+            assertThat(browser.value("document.querySelector('.figures td').textContent"))
+                    .isEqualTo(String.format(Locale.ROOT, "%.2f", f1));
+            assertThat(browser.value("document.getElementById('tried').textContent"))
+                    .contains("has a lower spam F1", "was not saved")
+                    .doesNotContain("the same prediction");
+            assertThat(served.models).isEmpty();
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void correctionsInAnUnfinishedArticleCount() throws IOException, InterruptedException {
+        try (Served served = Served.start(folder.resolve("labels.csv"), Stories.onTopic());
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 1100, 740)) {
+            browser.await(Served.ACCEPTS);
+            browser.press("Enter");
+            browser.await("document.getElementById('done').textContent === '1' && " + Served.ACCEPTS);
+            browser.press("d");
+            browser.await("document.querySelectorAll('#labelled li').length === 2");
+            saveModel(browser);
+            assertThat(served.models).as("labelled paragraphs").containsExactly("3");
+            assertThat(browser.value("[...document.querySelectorAll('#labelled li')]"
+                            + ".map(item => item.textContent.startsWith('unfinished'))"))
+                    .isEqualTo("false,true");
+
+            browser.press("z");
+            browser.await("document.querySelectorAll('#labelled li').length === 1");
+            assertThat(browser.value("document.getElementById('tried').textContent"))
+                    .as("the saved model lacks this change")
+                    .doesNotContain("Saved to");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void theCommandReadsTheInputAsThePageDid() throws IOException, InterruptedException {
+        StringBuilder table = new StringBuilder("text,full story\n");
+        for (Article article : Stories.offTopic().subList(0, 2)) {
+            table.append(Csv.line(Stories.PROMPT, article.text()));
+        }
+        Files.writeString(folder.resolve("crawl.csv"), table);
+        String command;
+        try (LabelProcess label = LabelProcess.start(
+                        folder, "crawl.csv", "-osite.csv", "--text-field", "full story", "--lenient", "--any-topic");
+                Browser browser = Browser.open(folder, label.link, 1100, 740)) {
+            browser.await(Served.ACCEPTS);
+            browser.press("Enter");
+            browser.await("document.getElementById('done').textContent === '1'");
+            saveModel(browser);
+            command = browser.value("document.querySelector('.command code').textContent");
+        }
+        assertThat(command)
+                .isEqualTo("parasift clean -m site.psm crawl.csv --text-column 'full story' --lenient"
+                        + " -o crawl.clean.csv");
+
+        List<Object> words = new ArrayList<>(List.of("clean", "-m", folder.resolve("site.psm")));
+        words.addAll(List.of(folder.resolve("crawl.csv"), "--text-column", "full story", "--to", "text"));
+        assertThat(Run.in(folder, "", words.toArray()).succeeded().out())
+                .as("the model has stored --any-topic")
+                .contains("The striker", "Melt the butter")
+                .doesNotContain(Stories.PROMPT);
+    }
+
+    private static void saveModel(Browser browser) throws InterruptedException {
+        browser.press("t");
+        browser.click("#try");
+        browser.await("document.querySelector('#tried .changes') !== null");
+    }
+}
