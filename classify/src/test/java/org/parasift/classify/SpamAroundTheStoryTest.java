@@ -38,7 +38,7 @@ class SpamAroundTheStoryTest {
 
     private static final String APPEAL = """
         We need your support. Please donate today to keep our journalism free.
-        Nobody can afford to stay neutral any longer.
+        You cannot stay neutral any longer.
         Subscribe to our newsletter
         """;
 
@@ -62,6 +62,25 @@ class SpamAroundTheStoryTest {
         assertThat(why.strongest(1).get(0).feature()).isEqualTo("position:after-story");
         assertThat(why.verdict().probability("spam"))
                 .isGreaterThan(MODEL.policy().drop());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        CLICK HERE TO GET OUR FREE NEWS APP | The two leaders will meet again next week. | Georgia has offered to host them.
+        Sign up for our daily newsletter.   | The two leaders will meet again next week. | Georgia has offered to host them.
+        CLICK HERE FOR MORE OPINION         | We have been here before.                  | This time, we must not look away.
+        """)
+    void theLastSentencesOfTheStoryAreNotPartOfThePromptBeforeThem(String prompt, String first, String second) {
+        String footer = """
+            Get our free newsletter on world affairs in your inbox every morning.
+            By signing up you agree to our Terms of Use and Privacy Policy.
+            Copyright 2027 Caucasus Courier. All rights reserved.
+            """;
+        String lines = STORY + String.join("\n", prompt, first, second, footer);
+
+        for (String text : List.of(lines, lines.replace('\n', ' '))) {
+            assertThat(CLEANER.clean(text).text()).contains(first, second).doesNotContain("Terms of Use");
+        }
     }
 
     @Test

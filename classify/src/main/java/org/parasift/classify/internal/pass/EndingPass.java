@@ -11,6 +11,7 @@ import org.parasift.classify.internal.network.Output;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.RuleScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segmenter.Segment;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.settings.PassSetting;
 import org.parasift.classify.internal.settings.PassSettings;
@@ -59,9 +60,15 @@ public final class EndingPass implements Pass {
             // List items, headings and tables may be the story's own notes and references.
             BitSet setApart = SetApart.inText(layout, source);
             raised.stream()
+                    // Inside a line, nothing shows where a prompt ends and the story resumes.
+                    .filter(unit -> isWholeLine(layout.kind(unit.index)))
                     .filter(unit -> !setApart.get(unit.index) && !StoryForm.hasBullet(text(unit)))
                     .forEach(unit -> raise(unit, table));
         }
+    }
+
+    private static boolean isWholeLine(Segment.Kind kind) {
+        return kind == Segment.Kind.LINE || kind == Segment.Kind.LITERAL;
     }
 
     /** A safeguard or the user's labels end the run. So does a paragraph that is only suspected of being unrelated. */
@@ -98,9 +105,7 @@ public final class EndingPass implements Pass {
         if (probability(unit) >= settings.get(PassSetting.ENDING_REMOVED)) {
             return false;
         }
-        String text = text(unit);
-        boolean isSentence = SentenceBoundaries.isTerminated(text, text.length());
-        return !isLikelySpam(unit) || (isSentence && kind(unit) == Output.TEASER);
+        return !isLikelySpam(unit) || (isSentence(unit) && kind(unit) == Output.TEASER);
     }
 
     private boolean isLikelySpam(Unit unit) {
@@ -117,25 +122,50 @@ public final class EndingPass implements Pass {
     }
 
     /**
-     * Selects every line that continues a prompt, and other likely spam if there is little of it. A longer series is often a
+     * Selects the lines that continue an appeal, and other likely spam if there is little of it. A longer series is often a
      * list or a poem of the story.
      */
     private List<Unit> select(UnitTable table, int first) {
         List<Unit> selected = new ArrayList<>();
-        List<Unit> others = new ArrayList<>();
-        boolean continuesPrompt = false;
+        List<Unit> others = new ArrayList<>(keptUntilBoilerplate(table, first));
         for (int i = first; i < table.size(); i++) {
             Unit unit = table.get(i);
-            if (isBoilerplate(unit.scores.probability())) {
-                continuesPrompt = kind(unit) == Output.PROMO;
-            } else if (probability(unit) < settings.get(PassSetting.ENDING_REMOVED)) {
-                (continuesPrompt ? selected : others).add(unit);
+            if (!isBoilerplate(unit.scores.probability())) {
+                continue;
+            }
+            List<Unit> following = keptUntilBoilerplate(table, i + 1);
+            if (kind(unit) != Output.PROMO) {
+                others.addAll(following);
+            } else if (continuesAppeal(unit, following)) {
+                selected.addAll(following);
+            } else {
+                // Sites put prompts before the story's last sentences, which then score high.
+                following.stream().filter(line -> !isSentence(line)).forEach(others::add);
             }
         }
         if (others.size() <= settings.get(PassSetting.ENDING_OTHER_LINES)) {
             others.stream().filter(this::isLikelySpam).forEach(selected::add);
         }
         return selected;
+    }
+
+    /** Returns the units from a position to the next boilerplate, without those that are removed anyway. */
+    private List<Unit> keptUntilBoilerplate(UnitTable table, int from) {
+        return IntStream.range(from, table.size())
+                .mapToObj(table::get)
+                .takeWhile(unit -> !isBoilerplate(unit.scores.probability()))
+                .filter(unit -> probability(unit) < settings.get(PassSetting.ENDING_REMOVED))
+                .toList();
+    }
+
+    /** An appeal is prose in which the publisher addresses the reader. A button or a banner has no continuation. */
+    private boolean continuesAppeal(Unit prompt, List<Unit> lines) {
+        return isSentence(prompt) && lines.stream().map(this::text).anyMatch(StoryForm::hasFirstOrSecondPerson);
+    }
+
+    private boolean isSentence(Unit unit) {
+        String text = text(unit);
+        return SentenceBoundaries.isTerminated(text, text.length());
     }
 
     private boolean hasEnoughStory(UnitTable table, int run, List<Unit> raised) {

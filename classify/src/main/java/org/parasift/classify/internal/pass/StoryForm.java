@@ -59,9 +59,11 @@ final class StoryForm {
             + "|(?:elsewhere|also today|on a lighter note|(?:and |meanwhile,? )?(?:in|turning to) (?:\\w+ news|"
             + SECTIONS + "))(?:[,:]|$)");
 
+    private static final Pattern PERSON = Pattern.compile("\\b(?:I|us|(?i:we|our|my|your?))\\b");
+
     /** The first or second person, or a word with which a report turns to a speech or to advice. */
-    private static final Pattern ADDRESS = Pattern.compile("\\b(?:I|us|(?i:we|our|my|your?|should"
-            + "|speech|address(?:ed)?|appeal(?:ed)?|letter|message|urge[sd]|advi[cs]e[sd]?|advisory|guidance))\\b");
+    private static final Pattern ADDRESS = Pattern.compile(PERSON.pattern() + "|\\b(?i:should"
+            + "|speech|address(?:ed)?|appeal(?:ed)?|letter|message|urge[sd]|advi[cs]e[sd]?|advisory|guidance)\\b");
 
     /** The number of paragraphs after such a word that may continue the speech or the advice. */
     private static final int ADDRESS_REACH = 2;
@@ -187,6 +189,11 @@ final class StoryForm {
                                         QUOTED.matcher(earlier).replaceAll(" "))
                                 .find())
                         .anyMatch(isPitch.negate());
+    }
+
+    /** Returns whether an English text uses the first or second person outside quotations. */
+    static boolean hasFirstOrSecondPerson(String text) {
+        return PERSON.matcher(QUOTED.matcher(text).replaceAll(" ")).find();
     }
 
     private static boolean isQuestion(String text) {

@@ -72,7 +72,7 @@ class ReasonsTest {
     void explainNamesTheEndingWithoutThePassForUnrelatedParagraphs() {
         String appeal = """
             We need your support. Please donate today to keep our journalism free.
-            Nobody can afford to stay neutral any longer.
+            You cannot stay neutral any longer.
             Subscribe to our newsletter
             """;
         assertThat(Run.in(root, STORY + appeal, "explain", "-", "-p", 5, "--keep-unrelated")
