@@ -222,7 +222,8 @@ start() {
     terminal=
     [ ! -t 1 ] || terminal=1
     columns=
-    [ ! -t 1 ] || columns=$(stty size <&1 2>/dev/null) # lines and columns
+    # Inside the substitution, descriptor 1 is a pipe. stty prints the lines and the columns.
+    [ ! -t 1 ] || { columns=$(stty size <&3 2>/dev/null); } 3>&1
     if [ -t 2 ]; then
         terminal=${terminal}2
         columns=$(stty size <&2 2>/dev/null)

@@ -26,10 +26,11 @@ public final class Main {
         System.exit(Parasift.run(console, args));
     }
 
-    /** Wraps the streams of this process, as the launcher describes them. */
+    /** Wraps the streams of this process, as the launcher describes them if there is one. */
     public static Console console() {
         Console.Terminal terminal = Console.Terminal.parse(
-                System.getProperty("parasift.terminal", ""), System.getProperty("parasift.columns", ""));
+                Objects.requireNonNullElseGet(System.getProperty("parasift.terminal"), Terminals::descriptors),
+                System.getProperty("parasift.columns", ""));
         return new Console(
                 System.in,
                 new RecordOutput(StandardStream.output(terminal.out()), "standard output"),
