@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,8 @@ class LauncherTest {
             case "$*" in
                 *spark*) mkdir -p spark/target; echo x >spark/target/parasift-spark.jar; echo a:b >spark/target/spark.classpath ;;
                 *encoder*) mkdir -p encoder/target; echo x >encoder/target/parasift-encoder.jar ;;
-                *bench*) mkdir -p bench/target; echo x >bench/target/benchmarks.jar ;;
+                *bench*) mkdir -p bench/target; echo x >bench/target/benchmarks.jar
+                    [ ! -d cli/target ] || echo x >cli/target/parasift.jar ;;
                 *) mkdir -p cli/target; echo x >cli/target/parasift.jar ;;
             esac
             """;
@@ -325,6 +327,17 @@ class LauncherTest {
         Run run = launch(Map.of(), "bench", "tokenizer");
         assertThat(run.out()).isEqualTo("[" + root.toRealPath() + "/bench/target/benchmarks.jar][tokenizer]\n");
         assertThat(builds()).containsExactly("built -B -ntp -pl bench -am package -Dmaven.test.skip=true");
+    }
+
+    @Test
+    void aBuildLeavesTheJarOfARunningCommandIntact() throws Exception {
+        launch(Map.of(), "train").succeeded();
+        Path jar = Files.writeString(root.resolve("cli/target/parasift.jar"), "in use");
+        try (InputStream running = Files.newInputStream(jar)) {
+            launch(Map.of(), "bench", "tokenizer").succeeded();
+            assertThat(running).hasContent("in use");
+        }
+        assertThat(jar).hasContent("x");
     }
 
     @Test
