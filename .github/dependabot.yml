@@ -2,7 +2,7 @@
 version: 2
 updates:
   - package-ecosystem: maven
-    directories: [/, /.ci/japicmp]
+    directory: /
     schedule:
       interval: monthly
     groups:
@@ -22,8 +22,6 @@ updates:
         update-types: ["version-update:semver-major"]
       - dependency-name: "org.apache.poi:*"
       - dependency-name: "org.odftoolkit:*"
-      - dependency-name: "org.netpreserve:jwarc"
-      - dependency-name: "org.dhatim:fastexcel-reader"
       - dependency-name: "org.scala-lang:*"
       - dependency-name: "org.apache.spark:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]

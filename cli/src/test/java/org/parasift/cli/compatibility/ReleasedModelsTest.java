@@ -44,7 +44,8 @@ class ReleasedModelsTest {
             "bb1d919e",
             "d00be5e7",
             "67a3887a",
-            "f9cd973a");
+            "f9cd973a",
+            "ef963ebe");
 
     private static final String FIRST_WITH_UNRELATED_PASS = "67a3887a";
 
