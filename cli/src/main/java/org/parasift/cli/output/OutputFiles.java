@@ -1,6 +1,5 @@
 package org.parasift.cli.output;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,9 +36,6 @@ public final class OutputFiles implements AutoCloseable {
     /** The uncompressed bytes of all files after which compressed files start a new block. */
     private static final long BLOCK = 1 << 20;
 
-    /** More compressed bytes than a decompressor reads ahead of the text that it returns. */
-    private static final int MAX_FIRST_BLOCK = 16 << 20;
-
     private final Set<Integer> checkedHeaders = new HashSet<>();
     private final List<AtomicFile> files = new ArrayList<>();
     private final List<RecordOutput> outputs = new ArrayList<>();
@@ -74,8 +70,11 @@ public final class OutputFiles implements AutoCloseable {
     /** Opens one or more files. Resuming requires the same single-line command. */
     public static OutputFiles open(List<Path> paths, boolean resume, String command) throws IOException {
         OutputFiles opened = new OutputFiles(paths, command);
-        if (resume && opened.resumable && Files.exists(opened.note)) {
-            opened.recall();
+        if (opened.resumable && Files.exists(opened.note)) {
+            opened.requireOwnNote();
+            if (resume) {
+                opened.recall();
+            }
         }
         try {
             for (int i = 0; i < opened.base.length; i++) {
@@ -99,10 +98,19 @@ public final class OutputFiles implements AutoCloseable {
         }
     }
 
+    private void requireOwnNote() throws IOException {
+        byte[] head = (HEAD + "\n").getBytes(StandardCharsets.UTF_8);
+        try (InputStream in = Files.newInputStream(note)) {
+            if (!Arrays.equals(in.readNBytes(head.length), head)) {
+                throw new IOException(note + ": the run's checkpoint would replace this file (choose another name)");
+            }
+        }
+    }
+
     private void recall() throws IOException {
         List<String> lines = Files.readAllLines(note, StandardCharsets.UTF_8);
         int size = 3 + lengths.length;
-        if ((lines.size() != size && lines.size() != size + 1) || !lines.get(0).equals(HEAD)) {
+        if (lines.size() != size && lines.size() != size + 1) {
             throw new InputException(note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume");
         }
         if (!RecordLimit.removeFrom(lines.get(1)).equals(RecordLimit.removeFrom(command))) {
@@ -167,9 +175,7 @@ public final class OutputFiles implements AutoCloseable {
         }
         byte[] expected = header.getBytes(StandardCharsets.UTF_8);
         String name = paths.get(file).toString();
-        InputStream head = new ByteArrayInputStream(files.get(file).head(expected.length + MAX_FIRST_BLOCK));
-        try (InputStream kept =
-                compressed.containsKey(file) ? Decompression.open(head, name, Integer.MAX_VALUE) : head) {
+        try (InputStream kept = read(file)) {
             byte[] found = kept.readNBytes(expected.length);
             if (!Arrays.equals(found, expected)) {
                 throw new InputException(
@@ -179,6 +185,18 @@ public final class OutputFiles implements AutoCloseable {
                         quoteFirstLine(expected) + "; omit --resume to start again");
             }
         }
+    }
+
+    /** Reads a file's content before it is completed. Call it after the last record. */
+    public synchronized InputStream written(int file) throws IOException {
+        endBlocks(false);
+        return read(file);
+    }
+
+    private InputStream read(int file) throws IOException {
+        InputStream content = files.get(file).written();
+        String name = paths.get(file).toString();
+        return compressed.containsKey(file) ? Decompression.open(content, name, Integer.MAX_VALUE) : content;
     }
 
     private static String quoteFirstLine(byte[] text) {
@@ -280,6 +298,17 @@ public final class OutputFiles implements AutoCloseable {
         }
         for (int i = files.size() - 1; i >= 0; i--) {
             files.get(i).complete();
+        }
+        if (resumable) {
+            Files.deleteIfExists(note);
+        }
+    }
+
+    /** Deletes the unfinished files and their checkpoint. */
+    public synchronized void discard() throws IOException {
+        finished = true;
+        for (AtomicFile file : files) {
+            file.discard();
         }
         if (resumable) {
             Files.deleteIfExists(note);

@@ -1,6 +1,7 @@
 package org.parasift.train.io;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -16,7 +17,7 @@ import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
 
 /**
- * Replaces a file in one step once its new content is complete. Until then the content is in {@code NAME.partial},
+ * Replaces a file in one step once its new content is complete. Until then the content is in {@code NAME.parasift.partial},
  * locked against other runs. An existing file is replaced only after the content is on disk. It keeps its permissions, and its
  * owner where the system allows it. Symbolic links are followed and kept. Devices, pipes and descriptors such as {@code
  * /dev/stdout} are written directly.
@@ -176,16 +177,22 @@ public final class AtomicFile implements AutoCloseable {
         return partial != null && partial.lineOpen();
     }
 
-    /** Returns up to {@code limit} bytes from the start of the new content, including any kept from an interrupted run. */
-    public byte[] head(int limit) throws IOException {
+    /** Reads the new content, including any kept from an interrupted run. It is empty if the output is written directly. */
+    public InputStream written() {
         if (partial == null) {
-            return new byte[0];
+            return InputStream.nullInputStream();
         }
-        // Closing a second channel would release the lock.
-        ByteBuffer head =
-                ByteBuffer.allocate((int) Math.min(limit, partial.channel().size()));
-        while (head.hasRemaining() && partial.channel().read(head, head.position()) >= 0) {}
-        return head.array();
+        FileChannel channel = partial.channel(); // closing a second channel would release the lock
+        return new BulkInput() {
+            private long position;
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int read = channel.read(ByteBuffer.wrap(into, offset, length), position);
+                position += Math.max(0, read);
+                return read;
+            }
+        };
     }
 
     /** Forces the content to disk, and its name as well on {@link #complete}. Some systems report a full disk only then. */
@@ -218,7 +225,8 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    private void discard() throws IOException {
+    /** Closes the file and deletes the new content. */
+    public void discard() throws IOException {
         close();
         if (partial != null) {
             Files.deleteIfExists(partial.path());
