@@ -22,7 +22,6 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.Layout;
-import org.parasift.io.internal.write.ExportHeadings;
 import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
@@ -55,8 +54,11 @@ public final class DocumentRun {
     /** A processed record. The document is the one that was read, or its failure. */
     private record Done<R>(Document read, Document document, R record) {}
 
-    /** Ends the landmark once a press export has been read. Change it when their articles are written in another form. */
-    private static final String EXPORT_FORM = " exports 1";
+    /** A processed record, with the checksum of its input if the run has checkpoints. */
+    private record Checked<R>(Done<R> done, long checksum) {}
+
+    /** An odd number that makes the checksum of the input depend on the order of its records. */
+    private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private final Console console;
     private final InputOptions input;
@@ -72,10 +74,9 @@ public final class DocumentRun {
     private long records;
     private long failed;
     private boolean replacesInput;
-    private boolean hasExport;
 
-    /** The position of the last readable record, the hash of its id, and any columns that its stream changed. */
-    private String landmark = "";
+    /** The checksum of the records so far, and of any columns that their stream changed. */
+    private long inputChecksum;
 
     /**
      * Prepares a run.
@@ -125,14 +126,16 @@ public final class DocumentRun {
     public <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
         try (progress;
                 InputReadings.Reading documents = readings.open();
-                OrderedTasks<Done<R>> tasks =
+                OrderedTasks<Checked<R>> tasks =
                         new OrderedTasks<>(input.threads(), done -> write(done, sink, documents))) {
             Documents reader = documents.reader();
             reader.onIdle(() -> tasks.flush(reader::isInputReady, () -> flush(console, files)));
             skip(documents, sink);
             while (documents.hasNext()) {
                 Document document = documents.next();
-                tasks.submit(Math.max(size(document), workload.minSize()), () -> done(document, work));
+                tasks.submit(
+                        Math.max(size(document), workload.minSize()),
+                        () -> new Checked<>(done(document, work), files == null ? 0 : RecordChecksum.of(document)));
             }
             tasks.finish();
             sink.end(reader);
@@ -197,28 +200,38 @@ public final class DocumentRun {
         }
         failed = files.failed();
         console.counts().failedBefore(failed);
-        String expected = files.landmark().replace(EXPORT_FORM, "");
-        boolean aligned = expected.isEmpty();
         for (long i = 0; i < files.records() && documents.hasNext(); i++) {
             Document document = documents.next();
             count(document);
-            hasExport |= ExportHeadings.isExported(document);
-            aligned |= landmark.equals(expected);
+            addToChecksum(document, RecordChecksum.of(document));
             if (!sink.ignores(document)) {
                 sink.skip(document);
             }
         }
-        if (hasExport && !files.landmark().endsWith(EXPORT_FORM)) {
-            throw new IOException("cannot resume, because another release began the run, and wrote the articles of"
-                    + " press exports in another form (omit --resume to start again)");
-        }
-        // Another record limit can split the input differently, and skipping by count would then lose or repeat
-        // records.
-        if (!aligned) {
-            throw new IOException("cannot resume, because the input no longer has the records that the interrupted run"
-                    + " read (expected the same input and --largest-record, or omit --resume)");
+        if (files.records() > 0) {
+            requireSameInput(files, inputChecksum);
         }
         before = records;
+    }
+
+    /** Throws unless the input begins with the records that an interrupted run has finished. */
+    static void requireSameInput(OutputFiles files, long checksum) throws IOException {
+        if (!files.landmark().equals(Long.toHexString(checksum))) {
+            throw changedInput();
+        }
+    }
+
+    /** Another record limit can split the same input differently. */
+    static IOException changedInput() {
+        return new IOException("cannot resume, because the input no longer has the records that the interrupted run"
+                + " read (expected the same input and --largest-record, or start again without --resume)");
+    }
+
+    private void addToChecksum(Document read, long checksum) {
+        String columns = read instanceof Document.Text text
+                ? input.changesIn(text.origin().file())
+                : "";
+        inputChecksum = (inputChecksum + checksum + columns.hashCode() + 1) * MULTIPLIER;
     }
 
     /** Processes an article that an interrupted run has already counted. Returns nothing if it fails, as it may have then. */
@@ -249,7 +262,8 @@ public final class DocumentRun {
         return new Done<>(document, failure, work.apply(failure));
     }
 
-    private <R> void write(Done<R> done, Sink<R> sink, InputReadings.Reading documents) throws IOException {
+    private <R> void write(Checked<R> checked, Sink<R> sink, InputReadings.Reading documents) throws IOException {
+        Done<R> done = checked.done();
         boolean wanted = !sink.ignores(done.read());
         if (wanted && done.document() instanceof Document.Failed failure) {
             if (replacesInput) {
@@ -268,8 +282,8 @@ public final class DocumentRun {
             sink.write(done.document(), done.record());
         }
         if (files != null) {
-            hasExport |= ExportHeadings.isExported(done.read());
-            files.done(records, failed, hasExport ? landmark + EXPORT_FORM : landmark);
+            addToChecksum(done.read(), checked.checksum());
+            files.done(records, failed, Long.toHexString(inputChecksum));
         }
         if (progress.isDue()) {
             double share = workload.share(records, before, documents.share());
@@ -291,8 +305,6 @@ public final class DocumentRun {
             rescued.add(document.id());
         }
         if (document instanceof Document.Text text) {
-            landmark = records + " " + text.id().hashCode()
-                    + input.changesIn(text.origin().file());
             observer.accept(text);
             if (text.origin().format() == Format.TEXT) {
                 layouts.merge(Layout.of(text.article()), 1L, Long::sum);

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
@@ -36,14 +37,16 @@ public final class LineRun {
     private long failed;
     private long replaced;
 
-    /** The result of a batch. */
+    /** The result of a batch, with the checksum of the input up to its end. */
     private static final class Labelled {
         final ByteArrayOutputStream lines;
         final List<String> failures = new ArrayList<>();
+        final long inputChecksum;
         long records;
         long replaced;
 
-        Labelled(int size) {
+        Labelled(int size, long inputChecksum) {
+            this.inputChecksum = inputChecksum;
             lines = new ByteArrayOutputStream(size / 16);
         }
     }
@@ -68,17 +71,31 @@ public final class LineRun {
                 LineBatches batches = input.openLines(console);
                 OrderedTasks<Labelled> tasks = new OrderedTasks<>(input.threads(), done -> write(done, out, files))) {
             batches.onIdle(() -> tasks.flush(batches::isInputReady, () -> DocumentRun.flush(console, files)));
+            CRC32C read = new CRC32C();
             long left = skip;
             for (LineBatches.Batch batch = batches.next(); batch != null; batch = batches.next()) {
                 // Batch boundaries depend on how the input arrives, so a resumed run skips by line.
                 LineBatches.Batch next = batch;
                 long written = left;
+                int kept = endOfLines(batch.bytes(), written);
+                read.update(batch.bytes(), 0, kept);
                 left = left == 0 ? 0 : Math.max(0, left - size(batch));
+                if (left > 0) {
+                    continue;
+                }
+                if (written > 0 && files != null) {
+                    DocumentRun.requireSameInput(files, read.getValue());
+                }
+                read.update(batch.bytes(), kept, batch.bytes().length - kept);
+                long checksum = read.getValue();
                 // Short lines need far less time and memory than an article of the same total length.
-                tasks.submit(batch.bytes().length / 4, () -> label(next, written));
+                tasks.submit(batch.bytes().length / 4, () -> label(next, written, checksum));
                 if (progress.isDue()) {
                     progress.show(batches.share(), () -> console.counts() + ", " + progress.rate(records - skip));
                 }
+            }
+            if (left > 0) {
+                throw DocumentRun.changedInput();
             }
             tasks.finish();
         }
@@ -88,6 +105,15 @@ public final class LineRun {
             console.counts().tell("");
         }
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
+    }
+
+    /** Returns the offset after a number of lines, or the length if there are fewer. */
+    private static int endOfLines(byte[] bytes, long lines) {
+        int end = 0;
+        for (long left = lines; left > 0 && end < bytes.length; end++) {
+            left -= bytes[end] == '\n' ? 1 : 0;
+        }
+        return end;
     }
 
     private static long size(LineBatches.Batch batch) {
@@ -110,12 +136,12 @@ public final class LineRun {
         replaced += done.replaced;
         out.write(done.lines.toByteArray());
         if (files != null) {
-            files.done(records, failed);
+            files.done(records, failed, Long.toHexString(done.inputChecksum));
         }
     }
 
-    private Labelled label(LineBatches.Batch batch, long skip) {
-        Labelled done = new Labelled(batch.bytes().length);
+    private Labelled label(LineBatches.Batch batch, long skip, long inputChecksum) {
+        Labelled done = new Labelled(batch.bytes().length, inputChecksum);
         Session session = sessions.get();
         TextDecoder decoder = new TextDecoder(input.encoding(), input.lenient());
         LineCursor cursor = new LineCursor(batch, decoder);

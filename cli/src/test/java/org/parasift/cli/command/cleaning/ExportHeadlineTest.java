@@ -324,7 +324,7 @@ class ExportHeadlineTest {
     }
 
     @Test
-    void onlyARunThatWroteTheSameFormIsResumed() throws IOException {
+    void aRunOverExportsIsResumed() throws IOException {
         Path folder = root.resolve("in");
         export("in/a.txt");
         Files.createFile(folder.resolve("blank.txt"));
@@ -332,14 +332,6 @@ class ExportHeadlineTest {
         Path table = root.resolve("clean.csv");
         String[] clean = {"clean", folder.toString(), "-o", table.toString(), "--resume"};
         Run.interruptAtMessage(root, "blank.txt", clean);
-        Path checkpoint = root.resolve("clean.csv.resume");
-        String own = Files.readString(checkpoint);
-
-        Files.writeString(checkpoint, own.replace(" exports 1", ""));
-        assertThat(Run.in(root, "", (Object[]) clean).err()).contains("another release", "omit --resume");
-        assertThat(table).doesNotExist();
-
-        Files.writeString(checkpoint, own);
         Run.in(root, "", (Object[]) clean);
         assertThat(table)
                 .hasContent(Run.in(root, "", "clean", folder, "--to", "csv").out());

@@ -156,6 +156,29 @@ class ResumeTest {
                 .contains("20 records read");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "clean - --from jsonl --to jsonl -o OUT",
+                "clean - --from jsonl --out-dir DIR --removed REMOVED",
+                "classify - --from jsonl -o OUT",
+                "predict - --from jsonl -o OUT",
+                "predict - --from lines --to labels -o OUT"
+            })
+    void aChangeInTheFinishedRecordsIsRefused(String command) {
+        Run.interrupted(root, records(), 2000, words(command, folder));
+        Object[] resume = words(command + " --resume", folder);
+
+        assertThat(Run.in(root, records().replaceFirst("Iran", "Iraq"), resume).err())
+                .contains("cannot resume");
+        assertThat(Run.in(root, records().lines().findFirst().orElseThrow() + "\n", resume)
+                        .err())
+                .contains("cannot resume");
+        assertThat(Run.in(root, records().replace(" 19", " 99"), resume).err())
+                .contains("20 records")
+                .doesNotContain("cannot resume");
+    }
+
     @Test
     void whatCannotBeContinuedIsSaid() {
         String[] wrong = {

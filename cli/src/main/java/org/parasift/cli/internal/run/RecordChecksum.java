@@ -1,0 +1,59 @@
+package org.parasift.cli.internal.run;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.train.io.TableRow;
+
+/** Sums up what a record's result depends on, so that {@code --resume} notices a changed input. */
+public final class RecordChecksum {
+    private final CRC32C sum = new CRC32C();
+
+    private RecordChecksum() {}
+
+    /** Returns the checksum of a record. */
+    public static long of(Document document) {
+        RecordChecksum checksum = new RecordChecksum();
+        checksum.add(document.id());
+        if (document instanceof Document.Text text) {
+            checksum.add(text);
+        }
+        return checksum.sum.getValue();
+    }
+
+    private void add(Document.Text text) {
+        Document.Origin origin = text.origin();
+        if (origin.json().isPresent()) {
+            add(origin.json().get().line());
+        } else {
+            add(text.article().text());
+        }
+        for (TableRow row : origin.rows()) {
+            row.cells().forEach(this::add);
+        }
+        if (origin.markup().isPresent()) {
+            add(origin.markup().get().metadata().toString());
+            if (origin.format() == Format.HTML || origin.format() == Format.MHTML) {
+                addMarkup(Path.of(origin.file()));
+            }
+        }
+    }
+
+    /** A record does not keep the markup of its page. */
+    private void addMarkup(Path page) {
+        try {
+            sum.update(Files.isRegularFile(page) ? Files.readAllBytes(page) : new byte[0]);
+        } catch (IOException e) {
+            add("unreadable"); // the page has been read, so only a resumed run is affected
+        }
+    }
+
+    private void add(String value) {
+        sum.update(value.getBytes(StandardCharsets.UTF_8));
+        sum.update(0);
+    }
+}
