@@ -1,6 +1,8 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,11 +10,13 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.internal.arguments.Hints;
 import org.parasift.cli.output.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -52,11 +56,29 @@ public abstract class BaseCommand implements Callable<Integer> {
             check(misplaced.isEmpty(), misplaced.orElse(""));
         }
         guard = checkFiles();
+        Optional<MarkedOutput> unnamed = unnamedOutput();
         nestedOutputs.tell(console);
         run();
+        unnamed.ifPresent(MarkedOutput::markFinished);
         nestedOutputs.markFinished();
         console.out().flush();
         return exitCode;
+    }
+
+    /** Returns the file whose name the command chooses because {@code -o} names a folder. It must not be the user's. */
+    private Optional<MarkedOutput> unnamedOutput() throws IOException {
+        OptionSpec option = spec.findOption("--output");
+        Object value = option == null ? null : option.getValue();
+        if (!(value instanceof String name) || !OptionValues.isFolder(name)) {
+            return Optional.empty();
+        }
+        Path file = SingleOutputOption.file(name, spec).orElseThrow();
+        MarkedOutput output = new MarkedOutput(file, false, spec.name() + " --output");
+        check(
+                !Files.isRegularFile(file) || output.isUnchanged(),
+                file
+                        + ": -o would overwrite a file that Parasift did not write, or that has been edited (name the file)");
+        return Optional.of(output);
     }
 
     /** Marks the output folders that lie inside an input folder, so that later runs do not read them. Call it before filling one. */

@@ -1,19 +1,15 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.internal.note.FileNote;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.read.FolderFiles;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,39 +18,17 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * Keeps a command from reading those of its outputs that lie inside an input folder.
  *
- * <p>A path alone cannot tell an earlier result from an article that the user is about to overwrite. A run therefore marks
- * what it writes there with its command, its option and the state of the files. An output is left out of the input only if it is new
+ * <p>A path alone cannot tell an earlier result from an article that the user is about to overwrite. A run therefore
+ * {@linkplain MarkedOutput marks} what it writes there. An output is left out of the input only if it is new
  * or still matches its mark. Anything else remains an input, which the {@link OverwriteGuard} protects.
  */
 final class NestedOutputs {
     private static final List<String> OPTIONS = List.of("--output", "--out-dir", "--removed", "--rejects", "--report");
-    private static final String MARK = "parasift.output";
-
-    /** The state of a folder that a run is filling, or was filling when it was interrupted. */
-    private static final String UNFINISHED = "unfinished";
 
     /** The outputs to leave out, spelled as the listing of their input folder spells them. */
-    private final List<Output> excluded = new ArrayList<>();
+    private final List<MarkedOutput> excluded = new ArrayList<>();
 
     private final List<String> messages = new ArrayList<>();
-
-    /** @param writer the command and the option that name the output */
-    private record Output(Path path, boolean isFolder, String writer) {
-        void mark(String state) throws IOException {
-            note().write(writer + " " + state);
-        }
-
-        boolean isUnchanged() throws IOException {
-            Optional<String> mark = note().read();
-            return mark.isPresent()
-                    && (mark.get().equals(writer + " " + UNFINISHED)
-                            || mark.get().equals(writer + " " + state(path)));
-        }
-
-        private FileNote note() {
-            return isFolder ? FileNote.ofFolder(path, MARK) : FileNote.ofFile(path, MARK);
-        }
-    }
 
     /** Finds the nested outputs of a parsed command line, and removes them from the command's input. */
     void exclude(CommandSpec command, InputOptions input) throws IOException {
@@ -64,7 +38,7 @@ final class NestedOutputs {
             return; // the command reports it
         }
         List<String> paths = new ArrayList<>();
-        for (Output output : excluded) {
+        for (MarkedOutput output : excluded) {
             String path = output.path().toString();
             String partial = FileReplacement.partial(output.path()).toString();
             paths.addAll(output.isFolder() ? List.of(path) : List.of(path, partial, path + ".resume"));
@@ -82,24 +56,24 @@ final class NestedOutputs {
         if (inputFolders.isEmpty()) {
             return;
         }
-        List<Output> outputs = outputs(command);
+        List<MarkedOutput> outputs = outputs(command);
         if (isInPlace(outputs, names)) {
             return;
         }
         for (Path input : inputFolders) {
             Path root = real(input);
-            for (Output output : outputs) {
+            for (MarkedOutput output : outputs) {
                 if (output.path().startsWith(root) && !output.path().equals(root)) {
                     Path path = input.resolve(root.relativize(output.path()));
-                    add(new Output(path, output.isFolder(), output.writer()));
+                    add(new MarkedOutput(path, output.isFolder(), output.writer()));
                 }
             }
         }
     }
 
-    private static List<Output> outputs(CommandSpec command) {
+    private static List<MarkedOutput> outputs(CommandSpec command) {
         boolean fillsFolders = command.findOption("--out-dir") != null;
-        List<Output> outputs = new ArrayList<>();
+        List<MarkedOutput> outputs = new ArrayList<>();
         for (String name : OPTIONS) {
             OptionSpec option = command.findOption(name);
             Object value = option == null ? null : option.getValue();
@@ -111,13 +85,13 @@ final class NestedOutputs {
                     || (fillsFolders && OptionValues.isFolder(given))
                     || (name.equals("--rejects") && Files.isDirectory(Path.of(given)));
             Optional<Path> path = isFolder ? Optional.of(Path.of(given)) : SingleOutputOption.file(given, command);
-            path.ifPresent(named -> outputs.add(new Output(real(named), isFolder, command.name() + " " + name)));
+            path.ifPresent(named -> outputs.add(new MarkedOutput(real(named), isFolder, command.name() + " " + name)));
         }
         return outputs;
     }
 
     /** Cleaning in place has its own rules for earlier results, whose logs may have the only copy of a text. */
-    private static boolean isInPlace(List<Output> outputs, List<String> inputs) {
+    private static boolean isInPlace(List<MarkedOutput> outputs, List<String> inputs) {
         return inputs.stream()
                 .map(name -> real(Path.of(name)))
                 .anyMatch(input -> outputs.stream().anyMatch(output -> input.equals(output.path())));
@@ -136,7 +110,7 @@ final class NestedOutputs {
         }
     }
 
-    private void add(Output output) throws IOException {
+    private void add(MarkedOutput output) throws IOException {
         Path path = output.path();
         if (Files.notExists(path) || (output.isFolder() && isEmptyFolder(path))) {
             excluded.add(output);
@@ -156,29 +130,8 @@ final class NestedOutputs {
             return false;
         }
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.allMatch(NestedOutputs::isHidden);
+            return entries.allMatch(MarkedOutput::isHidden);
         }
-    }
-
-    private static boolean isHidden(Path file) {
-        return String.valueOf(file.getFileName()).startsWith(".");
-    }
-
-    /** Sums up the names, sizes and times of a file or of a folder's files. If any has changed since, it may be the user's. */
-    private static String state(Path output) throws IOException {
-        long sum = 0;
-        try (Stream<Path> paths = Files.walk(output)) {
-            for (Iterator<Path> each = paths.iterator(); each.hasNext(); ) {
-                Path file = each.next();
-                if (Files.isRegularFile(file) && (file.equals(output) || !isHidden(file))) {
-                    String stamp =
-                            output.relativize(file) + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
-                    sum += UUID.nameUUIDFromBytes(stamp.getBytes(StandardCharsets.UTF_8))
-                            .getMostSignificantBits();
-                }
-            }
-        }
-        return Long.toHexString(sum);
     }
 
     /** Reports the outputs that already have content. */
@@ -190,22 +143,16 @@ final class NestedOutputs {
 
     /** Creates and marks the folders. This precedes their first file, so that an interrupted run can be resumed. */
     void markFolders() throws IOException {
-        for (Output output : excluded) {
+        for (MarkedOutput output : excluded) {
             if (output.isFolder()) {
                 Files.createDirectories(output.path());
-                output.mark(UNFINISHED);
+                output.markUnfinished();
             }
         }
     }
 
     /** Marks the files and folders, once they are complete. */
     void markFinished() {
-        for (Output output : excluded) {
-            try {
-                output.mark(state(output.path()));
-            } catch (IOException e) {
-                // The result is complete. Without the mark, the next run refuses to replace it.
-            }
-        }
+        excluded.forEach(MarkedOutput::markFinished);
     }
 }
