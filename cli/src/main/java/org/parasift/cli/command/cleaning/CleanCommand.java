@@ -14,6 +14,7 @@ import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.client.ClientBatches;
@@ -21,13 +22,14 @@ import org.parasift.cli.internal.folder.FolderTarget;
 import org.parasift.cli.internal.folder.InPlaceCleaning;
 import org.parasift.cli.internal.folder.ReplacementPlan;
 import org.parasift.cli.internal.folder.StagedFiles;
+import org.parasift.cli.internal.recovery.InPlaceLog;
+import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.recovery.RecoveryFiles;
 import org.parasift.cli.internal.recovery.Rejects;
 import org.parasift.cli.internal.run.ColumnScan;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.OutputFiles;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.read.RecordLimit;
@@ -52,7 +54,8 @@ import picocli.CommandLine.Option;
                         + " remaining lines. Paragraphs marked for review are kept. Table and JSONL output keep every input column.",
         footer = """
                 With --removed, 'restore' rebuilds text files, and tables or JSON written as csv, tsv, json or jsonl, byte \
-                for byte. Compressed input is restored decompressed, and pages and crawls as their extracted text.
+                for byte. Compressed input is restored decompressed, and pages and crawls as their extracted text. \
+                Cleaning in place always writes a log, and prints the command that undoes it.
 
                 Examples:
                   parasift clean article.txt
@@ -83,7 +86,7 @@ public final class CleanCommand extends ArticleCommand {
             paramLabel = "FOLDER",
             description =
                     "Write each record to its own file in FOLDER, named after its id and keeping the input's subfolders."
-                            + " If FOLDER is the input, its files are cleaned in place. With --resume, finished files are skipped.")
+                            + " If FOLDER is the input, its files are cleaned in place. With --resume, files whose input is unchanged are skipped.")
     private @Nullable Path folder;
 
     @Option(
@@ -96,7 +99,7 @@ public final class CleanCommand extends ArticleCommand {
             names = "--removed",
             paramLabel = "FILE",
             description =
-                    "Log the removed text as JSONL, with offsets, label, probability and reason. Required for 'restore'.")
+                    "Log the removed text as JSONL, with offsets, label, probability and reason, for 'restore' (default in place: a hidden file).")
     private @Nullable Path removed;
 
     @Option(
@@ -162,13 +165,17 @@ public final class CleanCommand extends ArticleCommand {
     private @Nullable CleaningReport page;
     private @Nullable Rejects rejects;
     private @Nullable DuplicateMarks duplicates;
-    private boolean replacedInput;
+
+    /** The file that {@code -o} names, if it is also the input. */
+    private @Nullable Path replacedFile;
+
+    @SuppressWarnings("NullAway.Init") // set by run
+    private RecoveryFiles recovery;
+
+    private boolean isLogComplete;
 
     /** Describes the layout and speed of the finished run; null if it needs no summary. */
     private @Nullable String runDetails;
-
-    /** The files of the output folder to replace once the log and the rejects are complete. */
-    private @Nullable ReplacementPlan plan;
 
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
@@ -188,29 +195,29 @@ public final class CleanCommand extends ArticleCommand {
         input.emptyRows = to != OutputFormat.TEXT;
         List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, FILE_OPTIONS);
         if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
-            outputs.clear(); // they are complete, and would count as inputs if they are in the folder
+            // They are complete, and would count as inputs if they are in the folder.
+            outputs.removeIf(
+                    file -> file.option().equals("--removed") || file.option().equals("--rejects"));
         }
         if (!writesFiles() || OptionValues.isDash(removed) || report.instead()) {
             outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
         }
-        String first = input.names().get(0);
-        boolean inPlace = input.names().size() == 1
-                && output.file()
-                        .filter(file -> Files.isRegularFile(file) && !AtomicFile.isDevice(file))
-                        .filter(file -> OverwriteGuard.same(file, Path.of(first)))
-                        .isPresent();
-        if (inPlace) {
-            replacedInput = true;
-            Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), to, false);
-            check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
-            check(
-                    !skipOffTopic || rejects != null || removed != null,
-                    first + ": -o would overwrite the input, and --skip-off-topic would lose records (add --rejects)");
-        }
+        replacedFile = replacedFile();
         Set<String> options = Set.of("--output", "--removed", "--rejects", "--report", "--out-dir");
         boolean fillsFolder = (folder != null && Files.isDirectory(folder))
                 || (rejects != null && rejects.file().isEmpty());
-        return new OverwriteGuard(spec, options, outputs, inPlace, fillsFolder);
+        return new OverwriteGuard(spec, options, outputs, replacedFile != null, fillsFolder);
+    }
+
+    private @Nullable Path replacedFile() throws IOException {
+        String first = input.names().get(0);
+        Path file = output.file().orElse(null);
+        if (file == null || input.names().size() > 1 || !InPlaceCleaning.isInput(file, first)) {
+            return null;
+        }
+        Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), to, false);
+        check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
+        return file;
     }
 
     @Override
@@ -222,9 +229,25 @@ public final class CleanCommand extends ArticleCommand {
         checkModel(read);
         page = report.isWanted() ? new CleaningReport(read) : null;
         duplicates = markDuplicates ? new DuplicateMarks() : null;
+        recovery = recoveryFiles();
+        RunSummary runSummary = new RunSummary(console, summary, outcomes);
+        try {
+            clean(read, runSummary);
+        } finally {
+            InPlaceLog log = recovery.inPlace();
+            if (log != null && isLogComplete && !writesToStandardError()) {
+                runSummary.tellUndo(log);
+            }
+        }
+    }
+
+    @SuppressWarnings("try") // the rejects are only closed here
+    private void clean(Model read, RunSummary runSummary) throws IOException {
         markOutputFolders();
-        try (InputReadings readings =
-                learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
+        try (Rejects rejected = rejects;
+                InputReadings readings = learnTemplates
+                        ? InputReadings.repeated(console, input)
+                        : InputReadings.streaming(console, input)) {
             if (folder == null) {
                 cleanToStream(readings);
             } else {
@@ -244,10 +267,10 @@ public final class CleanCommand extends ArticleCommand {
         }
         if (page != null) {
             boolean piped = !writesFiles() || input.names().contains("-");
-            report.write(console, page, read, Rerun.of(spec, replacedInput, piped));
+            report.write(console, page, read, Rerun.of(spec, isInPlace(), piped));
         }
         if (runDetails != null) {
-            tellSummary(runDetails);
+            runSummary.tell(runDetails, page != null, duplicates);
         }
     }
 
@@ -296,11 +319,8 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private String describe(String settings, String otherOutputs) {
-        // A table that 0.6.0 began lacks the language column, so no rows may be appended to it.
-        boolean oneTable = folder == null && (to == OutputFormat.CSV || to == OutputFormat.TSV);
-        String resultColumns = oneTable ? " results language" : " results";
         return "clean " + to + " " + settings + (least == null ? "" : " keep " + least)
-                + (results ? resultColumns : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
+                + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + otherOutputs + (learnTemplates ? " learn-templates" : "") + (markDuplicates ? " duplicates" : "");
     }
 
@@ -314,57 +334,51 @@ public final class CleanCommand extends ArticleCommand {
 
     /** Cleans into one file or to standard output. */
     private void cleanToStream(InputReadings readings) throws IOException {
-        try (Rejects rejected = rejects) {
-            Optional<TemplateCheckpoint> checkpoint = output.file()
-                    .filter(file -> !AtomicFile.isDevice(file))
-                    .map(file -> TemplateCheckpoint.beside(file, describeRun()));
-            RecoveryFiles recovery = recoveryFiles(rejected);
-            withOutputFiles(recovery.paths(), this::describeRun, files -> {
-                failOnClosedPipe(files, recovery);
-                recovery.open(files);
-                prepareTemplates(readings, checkpoint);
-                fillStream(readings, files, recovery.spans(files));
-                recovery.finish(files, replacedInput);
-            });
-            if (checkpoint.isPresent()) {
-                checkpoint.get().delete();
-            }
+        Optional<TemplateCheckpoint> checkpoint = output.file()
+                .filter(file -> !AtomicFile.isDevice(file))
+                .map(file -> TemplateCheckpoint.beside(file, describeRun()));
+        withRecoveryFiles(files -> {
+            recovery.open(files);
+            prepareTemplates(readings, checkpoint);
+            fillStream(readings, files, recovery.log(files));
+            recovery.finish(files);
+        });
+        isLogComplete = true;
+        if (checkpoint.isPresent()) {
+            checkpoint.get().delete();
         }
     }
 
-    private void fillStream(InputReadings readings, @Nullable OutputFiles files, @Nullable RecordOutput spans)
+    private void fillStream(InputReadings readings, @Nullable OutputFiles files, @Nullable LogOutput spans)
             throws IOException {
         OutputFiles own = output.toFile() ? files : null;
         CleanedRecords records = new CleanedRecords(recordOptions(), markDuplicates);
         StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans);
         scanColumns(readings, records);
-        DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
+        DocumentRun run = newRun(files, own == null).from(readings).replacingInput(isInPlace());
         exitCode = sink.fill(run);
         finished(run);
     }
 
     /** Cleans into one file per record. No input is replaced until the log and the rejects are complete. */
     private void cleanToFolder(InputReadings readings, Path path) throws IOException {
-        try (FolderTarget into = new FolderTarget(path, to.suffix(), input.names(), describe(recordSettings(), ""));
-                Rejects rejected = rejects) {
+        try (FolderTarget into =
+                new FolderTarget(path, to.suffix(), input.names(), describe(recordSettings(), ""), isInPlace())) {
             TemplateCheckpoint checkpoint = TemplateCheckpoint.in(path, describeRun());
             if (FolderTarget.isPartlyReplaced(path)) {
                 finishReplacing(into);
             } else {
                 String command = RecordLimit.removeFrom(describeRun());
-                RecoveryFiles recovery = recoveryFiles(rejected);
-                withOutputFiles(recovery.paths(), this::describeRun, files -> {
-                    failOnClosedPipe(files, recovery);
+                withRecoveryFiles(files -> {
                     into.recall(resume, anyway, files, !recovery.isEmpty(), input.readOptions());
                     recovery.open(files);
                     prepareTemplates(readings, Optional.of(checkpoint));
-                    fillFolder(readings, files, recovery.spans(files), into, command);
-                    recovery.finish(files, replacedInput);
+                    fillFolder(readings, files, recovery.log(files), into, command);
+                    recovery.finish(files);
                 });
             }
-            if (plan != null) {
-                plan.apply();
-            }
+            isLogComplete = true;
+            into.apply();
             checkpoint.delete();
         }
     }
@@ -378,13 +392,13 @@ public final class CleanCommand extends ArticleCommand {
                         + interrupted.map(ReplacementPlan::hint).orElse("add --resume") + ")");
         into.finishReplacing(RecordLimit.removeFrom(describeRun()));
         console.complain(path + ": replaced the remaining files of the interrupted run");
-        replacedInput = true;
     }
 
+    @SuppressWarnings("try") // the staged files are only closed here
     private void fillFolder(
             InputReadings readings,
             @Nullable OutputFiles files,
-            @Nullable RecordOutput spans,
+            @Nullable LogOutput spans,
             FolderTarget into,
             String command)
             throws IOException {
@@ -392,29 +406,38 @@ public final class CleanCommand extends ArticleCommand {
             scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
             DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
             exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans, run).fill(console);
-            plan = staged.prepare();
-            replacedInput |= into.replacesInput();
+            into.prepare();
             finished(run);
         }
     }
 
-    private RecoveryFiles recoveryFiles(@Nullable Rejects rejected) throws IOException {
-        RecoveryFiles recovery = new RecoveryFiles(console, removed, rejected, output.toFile() ? 1 : 0);
-        recovery.restrictTo(input.names());
-        return recovery;
+    /** Decides whether the run works in place, and which logs it writes. */
+    private RecoveryFiles recoveryFiles() throws IOException {
+        InPlaceLog inPlace = null;
+        if (replacedFile != null) {
+            inPlace = InPlaceLog.next(replacedFile, removed);
+        } else if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
+            inPlace = InPlaceLog.latest(folder, removed);
+        } else if (folder != null && InPlaceCleaning.replacesInput(folder, input.names(), input.readOptions(), to)) {
+            inPlace = InPlaceLog.next(folder, removed);
+        }
+        RecoveryFiles files = new RecoveryFiles(console, removed, inPlace, rejects, output.toFile() ? 1 : 0);
+        check(
+                !files.wouldReplaceOnlyCopy(),
+                removed + ": --removed would overwrite " + OverwriteGuard.ONLY_COPY + " (choose another name)");
+        return files;
     }
 
-    /** Keeps the reader of one output from ending the others quietly. A report comes last, so its own reader may. */
-    private void failOnClosedPipe(@Nullable OutputFiles files, RecoveryFiles recovery) {
-        if (recovery.isEmpty() && !report.isWanted()) {
-            return; // there is no other output
-        }
-        if (!report.instead()) {
-            console.out().failOnClosedPipe();
-        }
-        if (files != null) {
-            files.failOnClosedPipe();
-        }
+    private boolean isInPlace() {
+        return recovery.inPlace() != null;
+    }
+
+    private void withRecoveryFiles(SingleOutputOption.FilesBody body) throws IOException {
+        recovery.restrictTo(input.names());
+        withOutputFiles(recovery.paths(), this::describeRun, files -> {
+            recovery.failOnClosedPipe(files, report);
+            body.write(files);
+        });
     }
 
     /** Adds the learned templates to the cleaner: those of an interrupted run, or else new ones. */
@@ -455,34 +478,8 @@ public final class CleanCommand extends ArticleCommand {
                 .anyMatch(file -> Destination.isStandardError(file.path()));
     }
 
-    /** Prints what the report opens with. The count of all records follows only if the summary lacks some. */
-    private void tellSummary(String details) {
-        if (!details.isEmpty()) {
-            console.say("input     " + details);
-        }
-        String resumeNote = outcomes.resumeNote();
-        if (!resumeNote.isEmpty()) {
-            console.counts().tell("");
-        }
-        console.say("read      " + summary.read() + resumeNote);
-        if (!summary.isEmpty()) {
-            console.say("removed   " + summary.removed());
-        }
-        Optional<String> fromKept = summary.removedFromKept();
-        if (fromKept.isPresent()) {
-            console.say("          from the kept articles: " + fromKept.get());
-        }
-        Optional<String> doubtful = summary.doubtful();
-        if (doubtful.isPresent()) {
-            console.say("doubtful  " + doubtful.get() + (page == null ? "; for a list, use --report FILE.html" : ""));
-        }
-        if (duplicates != null) {
-            console.say("marked    " + duplicates.summary());
-        }
-    }
-
     private CleanedRecords.Options recordOptions() {
-        return new CleanedRecords.Options(to, removed != null, results, csvSafe, skipOffTopic);
+        return new CleanedRecords.Options(to, recovery.hasLog(), results, csvSafe, skipOffTopic);
     }
 
     private RecordCleaner recordCleaner() {
@@ -497,7 +494,7 @@ public final class CleanCommand extends ArticleCommand {
                 requestField,
                 batches,
                 cannotClean,
-                removed != null,
+                recovery.hasLog(),
                 duplicates);
     }
 

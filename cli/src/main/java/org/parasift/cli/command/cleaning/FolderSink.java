@@ -11,10 +11,12 @@ import org.parasift.cli.internal.folder.EarlierResults;
 import org.parasift.cli.internal.folder.FolderNames;
 import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.internal.folder.FolderTarget;
+import org.parasift.cli.internal.folder.ResultMarks;
+import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.run.DocumentRun;
+import org.parasift.cli.internal.run.RecordChecksum;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
-import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.write.CleanedRecords;
@@ -32,7 +34,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private final FolderTarget target;
     private final FolderNames names;
     private final EarlierResults earlier;
-    private final @Nullable RecordOutput spans;
+    private final @Nullable LogOutput spans;
     private final DocumentRun run;
 
     /** The input files in the folder that could not be cleaned in place. */
@@ -46,18 +48,17 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     /** The number of skipped articles that already had a file. */
     private long stale;
 
-    /** Creates a sink for the records of a run. Without {@code --removed}, {@code spans} is null. */
+    /** Creates a sink for the records of a run. Without a log, {@code spans} is null. */
     FolderSink(
             RecordCleaner cleaning,
             CleanedRecords.Options options,
             FolderTarget target,
-            @Nullable RecordOutput spans,
+            @Nullable LogOutput spans,
             DocumentRun run) {
         this.cleaning = cleaning;
         this.options = options;
         this.target = target;
-        this.names =
-                new FolderNames(target.path(), target.files(), cleaning.input().readOptions(), options.format());
+        this.names = new FolderNames(target, cleaning.input().readOptions(), options.format());
         this.earlier = new EarlierResults(target.files(), cleaning.input().readOptions());
         this.spans = spans;
         this.run = run;
@@ -78,7 +79,9 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     private CleanedRecord clean(Document document) {
         Name name = names.of(document);
         try {
-            return document instanceof Document.Text && target.isFinished(name) && !mayBeEarlierResult(name)
+            return document instanceof Document.Text
+                            && target.isFinished(name, () -> checksum(document))
+                            && !mayBeEarlierResult(name)
                     ? CleanedRecord.SKIPPED
                     : cleaning.clean(
                             omitsHeadline(document)
@@ -131,7 +134,10 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
                         target.path().resolve(name.path()).toString());
                 return ""; // nothing changes, so the earlier log still restores the file
             }
-            return fail(name, "--out-dir would overwrite " + conflict.get());
+            String cause = name.obstacle()
+                    .map("; the source is not cleaned in place, because "::concat)
+                    .orElse("");
+            return fail(name, "--out-dir would overwrite " + conflict.get() + cause);
         }
         if (conflict.isEmpty() && !target.files().take(name.path())) {
             return fail(name, "two records have this name (expected ids that differ)");
@@ -145,7 +151,11 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
             return replace(name, entry, omitted);
         }
         if (!omitted) {
-            if (!target.write(name, entry.text().getBytes(StandardCharsets.UTF_8))) {
+            byte[] content = entry.text().getBytes(StandardCharsets.UTF_8);
+            if (!target.mayWrite(name, content)) {
+                return fail(name, "--out-dir would overwrite " + ResultMarks.FOREIGN);
+            }
+            if (!target.write(name, content, checksum(text))) {
                 return fail(name, OTHER_RESULT);
             }
             noteUnreplaced(name, text.origin().file());
@@ -161,10 +171,14 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     /** Stages an article's own file. That of an omitted article is staged unchanged, so that an edit is noticed. */
     private String replace(Name name, Entry entry, boolean omitted) throws IOException {
         byte[] original = Files.readAllBytes(target.path().resolve(name.path()));
-        if (!target.write(name, omitted ? original : entry.text().getBytes(StandardCharsets.UTF_8))) {
+        if (!target.replace(name, omitted ? original : entry.text().getBytes(StandardCharsets.UTF_8))) {
             return fail(name, OTHER_RESULT);
         }
-        return spans == null ? "" : Restorer.restorable(entry.log(), entry.text(), original);
+        return Restorer.restorable(entry.log(), entry.text(), original);
+    }
+
+    private static String checksum(Document document) {
+        return Long.toHexString(RecordChecksum.of(document));
     }
 
     /** Describes the input or output that a record's file would replace, other than its own source. */

@@ -39,7 +39,8 @@ final class Rerun {
         boolean tooLong = line.length() > MAX_LENGTH;
         String caveat = "";
         if (inPlace) {
-            caveat = "This run replaced its input. Put the original back first, from a copy or with parasift restore.";
+            caveat =
+                    "This run replaced its input. Put the original back first, with the parasift restore command that it printed.";
         } else if (tooLong) {
             caveat = "Replace … with the arguments of your run, which are too long to show.";
         } else if (piped) {

@@ -16,8 +16,8 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.folder.FolderTarget;
-import org.parasift.cli.internal.folder.LegacyInPlaceRun;
 import org.parasift.cli.internal.folder.ReplacementPlan;
+import org.parasift.cli.internal.folder.ResultMarks;
 import org.parasift.cli.internal.folder.StagedFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.internal.write.Restorer;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
         header = "Rebuilds the input of a cleaning run.",
         description =
                 "Combines the output of 'clean' with its --removed log. Text files, and tables or JSON that were written"
-                        + " as csv, tsv, json or jsonl, are restored byte for byte.",
+                        + " as csv, tsv, json or jsonl, are restored byte for byte. Each record is checked against the checksums in the log.",
         footer = """
 
                 Examples:
@@ -56,7 +56,7 @@ public final class RestoreCommand extends BaseCommand {
             names = "--removed",
             required = true,
             paramLabel = "FILE",
-            description = "Log written by clean --removed, or - for standard input.")
+            description = "Log written by clean, or - for standard input.")
     private Path removed = Path.of("");
 
     @Mixin
@@ -106,13 +106,20 @@ public final class RestoreCommand extends BaseCommand {
                 return;
             }
             if (FolderTarget.isPartlyReplaced(path)) {
-                new LegacyInPlaceRun(path).delete(); // opening the staged files discards a plan of this version
+                // Opening the staged files discards the plan.
                 console.complain(path + ": cancelled an interrupted run, which had replaced only some of the files");
             }
             StagedFiles staged = StagedFiles.open(path, command, false);
+            ResultMarks results = new ResultMarks(path);
             ReplacementPlan plan;
             try {
-                restorer.fromFolder(inPlace, (name, original) -> stage(staged, path.resolve(name), name, original));
+                restorer.fromFolder(inPlace, (name, original) -> {
+                    if (!inPlace && !results.mayWrite(name, original)) {
+                        throw new IOException(
+                                path.resolve(name) + ": --out-dir would overwrite " + ResultMarks.FOREIGN);
+                    }
+                    stage(staged, path.resolve(name), name, original);
+                });
                 plan = staged.prepare();
             } catch (IOException | RuntimeException e) {
                 staged.discard();

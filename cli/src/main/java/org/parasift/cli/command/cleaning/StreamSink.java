@@ -2,6 +2,7 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
@@ -21,7 +22,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     private final OutputFormat format;
     private final @Nullable OutputFiles files;
     private final RecordOutput out;
-    private final @Nullable RecordOutput spans;
+    private final @Nullable LogOutput spans;
     private final JoinedTexts joined;
     private final JsonArray array;
 
@@ -29,7 +30,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
      * Creates a sink.
      *
      * @param files holds the output at index 0, which may continue an interrupted run; null for standard output
-     * @param spans receives the removed spans; null without {@code --removed}
+     * @param spans receives the removed spans; null without a log
      */
     StreamSink(
             RecordCleaner cleaning,
@@ -37,7 +38,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
             OutputFormat format,
             @Nullable OutputFiles files,
             RecordOutput standardOutput,
-            @Nullable RecordOutput spans) {
+            @Nullable LogOutput spans) {
         this.cleaning = cleaning;
         this.records = records;
         this.format = format;

@@ -18,6 +18,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.read.FolderFiles;
+import org.parasift.io.internal.write.RemovalLog;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Model.ArgSpec;
@@ -26,12 +27,15 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * Rejects a command line on which an output would replace an input or another output. Files are compared by identity, so
+ * Rejects a command line on which an output would replace an input, another output, or the log of a run in place. Files are compared by identity, so
  * relative paths, links and shell redirections make no difference.
  *
  * <p>Every file argument is an input unless the command lists it as an output, so new options are protected by default.
  */
 public final class OverwriteGuard {
+    /** Describes the log of a run in place in messages. */
+    public static final String ONLY_COPY = "a log that may have the only copy of the text that a run removed";
+
     private static final List<String> MODEL_FILES = List.of("manifest.json", "metrics.json");
 
     private final CommandSpec command;
@@ -178,11 +182,21 @@ public final class OverwriteGuard {
             return;
         }
         String owner = protectedFiles.putIfAbsent(identity(output.path()), "the output of " + output.option());
+        if (owner == null && isOnlyCopy(output)) {
+            owner = ONLY_COPY;
+        }
         if (owner != null) {
             throw new ParameterException(
                     command.commandLine(),
                     output.path() + ": " + output.option() + " would overwrite " + owner + " (choose another name)");
         }
+    }
+
+    /** {@code clean} has its own rules for {@code --removed}. */
+    private static boolean isOnlyCopy(Output output) {
+        return !output.option().equals("--removed")
+                && Files.isRegularFile(output.path())
+                && RemovalLog.of(output.path()) != RemovalLog.REPLACEABLE;
     }
 
     /** Identifies an existing file by its inode, and a new one by its folder and name. */

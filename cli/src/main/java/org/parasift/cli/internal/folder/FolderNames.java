@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +19,7 @@ import org.parasift.io.document.ReadOptions;
  * record's id. Thread-safe.
  */
 public final class FolderNames {
+    private final FolderTarget target;
     private final Path folder;
     private final OutputFolder files;
     private final ReadOptions options;
@@ -37,9 +37,10 @@ public final class FolderNames {
      */
     public record Name(String path, boolean inPlace, Optional<String> obstacle) {}
 
-    public FolderNames(Path folder, OutputFolder files, ReadOptions options, OutputFormat format) {
-        this.folder = folder;
-        this.files = files;
+    public FolderNames(FolderTarget target, ReadOptions options, OutputFormat format) {
+        this.target = target;
+        this.folder = target.path();
+        this.files = target.files();
         this.options = options;
         this.format = format;
     }
@@ -74,15 +75,15 @@ public final class FolderNames {
     }
 
     private Optional<String> obstacle(Document.Origin origin) {
-        // One object is valid both as JSON and as JSONL, so the suffix tells whether the user is converting it.
-        boolean converted = format != OutputFormat.TEXT
-                && !origin.file().toLowerCase(Locale.ROOT).endsWith(format.suffix());
-        if (converted || !InPlaceCleaning.isOwnFormat(origin, format)) {
+        if (InPlaceCleaning.isConverted(origin.file(), format) || !InPlaceCleaning.isOwnFormat(origin, format)) {
             return Optional.of(InPlaceCleaning.OTHER_FORMAT); // without reading the file again
         }
         return obstacles.computeIfAbsent(origin.file(), file -> {
             try {
-                return InPlaceCleaning.obstacle(file, options, format, true);
+                Optional<String> obstacle = InPlaceCleaning.obstacle(file, options, format, true);
+                return obstacle.isPresent() || target.mayReplace(file)
+                        ? obstacle
+                        : Optional.of("a link leads to a file outside the folder");
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

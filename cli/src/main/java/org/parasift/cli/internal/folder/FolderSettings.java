@@ -69,6 +69,11 @@ final class FolderSettings {
         adopted = true;
     }
 
+    /** Returns whether this run, or the one that it resumes, has {@linkplain #adopt adopted} the existing files. */
+    boolean isAdopted() {
+        return adopted || (since != null && since.toMillis() == 0);
+    }
+
     /** Returns whether the run completes the files of an unknown release. */
     boolean completesUnrecorded() {
         return unrecorded && adopted;

@@ -4,8 +4,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.internal.folder.FolderNames.Name;
@@ -24,49 +27,52 @@ public final class FolderTarget implements Closeable {
     private final List<String> inputs;
     private final OutputFolder files;
     private final boolean isInput;
-    private final LegacyInPlaceRun legacy;
+    private final boolean replacesInput;
     private final FolderSettings settings;
-    private boolean replacesInput;
+    private final ResultMarks marks;
 
-    /** Whether a resumed run finds the finished records by their files, because it has no checkpoint. */
-    private boolean resumesByFile;
+    /** The marks of the new files that are staged, by name. */
+    private final Map<String, String> stagedMarks = new LinkedHashMap<>();
 
-    /** Whether it skips as many records as the checkpoint of its log or rejects has. */
+    /** Whether a resumed run skips as many records as the checkpoint of its log or rejects has. */
     private boolean resumesByCount;
 
-    /** Whether a file that is not staged counts as finished if the settings cover it. */
+    /** Whether a file that is not staged counts as finished if the settings cover it and its input is unchanged. */
     private boolean keepsFiles;
 
     @SuppressWarnings("NullAway.Init") // set by begin
     private StagedFiles staged;
 
-    /** Opens and locks a folder whose new files get the given suffix, and are determined by the given settings. */
-    public FolderTarget(Path path, String suffix, List<String> inputs, String settings) throws IOException {
+    /** The files to replace once the log and the rejects are complete. */
+    private @Nullable ReplacementPlan plan;
+
+    /**
+     * Opens and locks a folder whose new files get the given suffix, and are determined by the given settings.
+     *
+     * @param replacesInput whether the run works {@linkplain InPlaceCleaning#replacesInput in place}, and therefore has a log
+     */
+    public FolderTarget(Path path, String suffix, List<String> inputs, String settings, boolean replacesInput)
+            throws IOException {
         this.path = path;
         this.suffix = suffix;
         this.inputs = List.copyOf(inputs);
-        this.files = OutputFolder.open(path, suffix);
-        this.isInput = isAmongInputs(path);
-        this.replacesInput = isInput || inputs.stream().map(Path::of).anyMatch(this::holds);
-        this.legacy = new LegacyInPlaceRun(path);
+        this.replacesInput = replacesInput;
+        this.isInput = inputs.stream().anyMatch(input -> OverwriteGuard.same(path, Path.of(input)));
         this.settings = new FolderSettings(path, settings);
-    }
-
-    private boolean holds(Path input) {
-        return Files.isRegularFile(input) && OverwriteGuard.same(input, path.resolve(input.getFileName()));
+        this.marks = new ResultMarks(path);
+        this.files = OutputFolder.open(path, suffix);
     }
 
     /** Returns whether an interrupted run has replaced only some files of a folder. */
     public static boolean isPartlyReplaced(Path folder) {
-        return new LegacyInPlaceRun(folder).isPartlyApplied() || Files.exists(new StagingFolder(folder).plan());
+        return Files.exists(new StagingFolder(folder).plan());
     }
 
     /** Replaces the remaining files of such a run, which must have had the same command. */
     public void finishReplacing(String command) throws IOException {
-        legacy.finish();
-        Optional<ReplacementPlan> plan = ReplacementPlan.interrupted(path);
-        if (plan.isPresent()) {
-            if (!plan.get().command().equals(StagedFiles.oneLine(command))) {
+        Optional<ReplacementPlan> interrupted = ReplacementPlan.interrupted(path);
+        if (interrupted.isPresent()) {
+            if (!interrupted.get().command().equals(StagedFiles.oneLine(command))) {
                 throw new InputException(
                         path.toString(),
                         0,
@@ -74,7 +80,7 @@ public final class FolderTarget implements Closeable {
                         "the same command with --resume; to leave the other files as they are, delete "
                                 + new StagingFolder(path).path());
             }
-            plan.get().apply();
+            interrupted.get().apply();
         }
     }
 
@@ -93,13 +99,8 @@ public final class FolderTarget implements Closeable {
             boolean writesOthers,
             ReadOptions options)
             throws IOException {
-        resumesByFile = resume && checkpointed == null;
         keepsFiles = resume && !writesOthers;
         resumesByCount = checkpointed != null && checkpointed.records() > 0;
-        if (resumesByFile && legacy.hasJournal() && !anyway) {
-            String found = "partly cleaned in place by release 0.4.0, which did not record its model";
-            throw new InputException(path.toString(), 0, found, "--anyway to clean the other files with this one");
-        }
         if (!keepsFiles && !resumesByCount) {
             return;
         }
@@ -107,7 +108,7 @@ public final class FolderTarget implements Closeable {
         // A checkpoint has its own record of the settings, which has been compared.
         if ((differs && anyway) || (settings.isUnrecorded() && (anyway || resumesByCount))) {
             settings.adopt();
-        } else if (!replacesInput) {
+        } else if (!isInput && inputs.stream().noneMatch(input -> InPlaceCleaning.holds(path, Path.of(input)))) {
             // A run in place starts again instead, because the settings may be those of the run that wrote its input.
             refuseOtherRun(differs, options);
         }
@@ -131,19 +132,9 @@ public final class FolderTarget implements Closeable {
         }
     }
 
-    private boolean isAmongInputs(Path file) {
-        return inputs.stream().anyMatch(input -> OverwriteGuard.same(file, Path.of(input)));
-    }
-
     /** Starts or continues a run after {@link #recall}, and returns its staging area, which the caller closes. */
     public StagedFiles begin(String command) throws IOException {
-        staged = StagedFiles.open(path, command, resumesByFile || resumesByCount);
-        if (resumesByFile) {
-            legacy.migrateJournal(staged);
-        } else if (resumesByCount) {
-            legacy.migrateStaged(staged);
-        }
-        legacy.delete();
+        staged = StagedFiles.open(path, command, resumesByCount);
         if (replacesInput) {
             staged.begin();
         }
@@ -163,16 +154,16 @@ public final class FolderTarget implements Closeable {
         return isInput;
     }
 
-    /** Returns whether the run works in place, so that an earlier log may have the only copy of some text. */
-    public boolean replacesInput() {
-        return replacesInput;
+    /** Returns whether the user has asked to replace an input file: by its name, or by that of the folder in which it really is. */
+    boolean mayReplace(String source) throws IOException {
+        return replacesInput && (Path.of(source).toRealPath().startsWith(path.toRealPath()) || inputs.contains(source));
     }
 
-    /** Returns whether an interrupted run without a checkpoint has finished a file. Thread-safe. */
-    public boolean isFinished(Name name) throws IOException {
-        return isStaged(name)
-                ? resumesByFile && staged.isStaged(name.path())
-                : keepsFiles && settings.isFinished(name.path());
+    /** Returns whether an earlier run without a checkpoint has finished a file, from an input with this checksum. Thread-safe. */
+    public boolean isFinished(Name name, Supplier<String> input) throws IOException {
+        return keepsFiles
+                && settings.isFinished(name.path())
+                && (marks.isResultOf(name.path(), input.get()) || (settings.isAdopted() && !marks.has(name.path())));
     }
 
     /** Keeps the result of a record that an interrupted run has finished. Returns false if there is none to apply. */
@@ -181,23 +172,49 @@ public final class FolderTarget implements Closeable {
             throw new IOException(path + ": the files that the interrupted run staged are missing"
                     + " (start again without --resume)");
         }
-        replacesInput |= name.inPlace();
         return staged.keep(name.path());
     }
 
-    /** Writes or stages a file. Returns false if the file already has other content under another name. */
-    public boolean write(Name name, byte[] content) throws IOException {
-        replacesInput |= name.inPlace();
-        if (isStaged(name)) {
+    /** Returns whether a new result would replace no file of the user's. */
+    public boolean mayWrite(Name name, byte[] content) throws IOException {
+        return marks.mayWrite(name.path(), content);
+    }
+
+    /**
+     * Writes or stages a new result. Returns false if the file already has other content under another name.
+     *
+     * @param input the checksum of the record
+     */
+    public boolean write(Name name, byte[] content, String input) throws IOException {
+        String mark = ResultMarks.of(input, content);
+        if (isInput) {
+            stagedMarks.put(name.path(), mark);
             return staged.add(name.path(), content);
         }
         settings.store();
         files.write(name.path(), content);
+        marks.add(name.path(), mark);
         return true;
     }
 
-    private boolean isStaged(Name name) {
-        return isInput || name.inPlace();
+    /** Stages the new content of an input, which remains the user's file. Returns false as {@link #write} does. */
+    public boolean replace(Name name, byte[] content) throws IOException {
+        return staged.add(name.path(), content);
+    }
+
+    /** Flushes the staged files to disk. Call it after the last record. */
+    public void prepare() throws IOException {
+        plan = staged.prepare();
+    }
+
+    /** Puts the staged files in place. Call it once the log and the rejects are complete. */
+    public void apply() throws IOException {
+        if (plan != null) {
+            plan.apply();
+        }
+        for (Map.Entry<String, String> mark : stagedMarks.entrySet()) {
+            marks.add(mark.getKey(), mark.getValue());
+        }
     }
 
     @Override

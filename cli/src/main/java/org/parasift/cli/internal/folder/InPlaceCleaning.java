@@ -1,22 +1,60 @@
 package org.parasift.cli.internal.folder;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.parasift.io.ArticleIO;
+import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.AtomicFile;
 
 /** Decides whether cleaned output may replace its input: only if nothing but boilerplate would be lost. */
 public final class InPlaceCleaning {
     static final String OTHER_FORMAT = "the output has another format";
 
     private InPlaceCleaning() {}
+
+    /** Returns whether an output folder is an input, or holds an input file that it would replace. */
+    public static boolean replacesInput(Path folder, List<String> inputs, ReadOptions options, OutputFormat to)
+            throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return false;
+        }
+        for (String input : inputs) {
+            if (OverwriteGuard.same(folder, Path.of(input))
+                    || (holds(folder, Path.of(input))
+                            && !isConverted(input, to)
+                            && obstacle(input, options, to, true).isEmpty())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static boolean holds(Path folder, Path input) {
+        return Files.isRegularFile(input) && isInput(folder.resolve(input.getFileName()), input.toString());
+    }
+
+    /** Returns whether an output file is this input. */
+    public static boolean isInput(Path output, String input) {
+        return !input.equals(Documents.STANDARD_INPUT)
+                && Files.isRegularFile(output)
+                && !AtomicFile.isDevice(output)
+                && OverwriteGuard.same(output, Path.of(input));
+    }
+
+    /** One object is valid both as JSON and as JSONL, so the suffix tells whether the user is converting it. */
+    static boolean isConverted(String file, OutputFormat to) {
+        return to != OutputFormat.TEXT && !file.toLowerCase(Locale.ROOT).endsWith(to.suffix());
+    }
 
     /**
      * Reads a file and returns the reason why it cannot be cleaned in place, if there is one.
@@ -28,7 +66,7 @@ public final class InPlaceCleaning {
         if (file.toLowerCase(Locale.ROOT).matches(".*\\.(gz|zst|xz|br)")) {
             return Optional.of("it is compressed");
         }
-        try (Documents documents = ArticleIO.open(Path.of(file), options)) {
+        try (Documents documents = Documents.open(List.of(file), options, InputStream.nullInputStream())) {
             for (int i = 0; documents.hasNext(); i++) {
                 Document document = documents.next();
                 if (document instanceof Document.Failed failure) {

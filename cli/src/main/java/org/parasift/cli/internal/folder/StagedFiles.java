@@ -80,18 +80,6 @@ public final class StagedFiles implements Closeable {
         return continued;
     }
 
-    /** Stages content on behalf of an interrupted run that stored it in another way. */
-    void adopt(String name, byte[] content) throws IOException {
-        earlier.put(name, store(name, content));
-        continued = true;
-    }
-
-    /** Returns whether an interrupted run has staged a file, and neither the file nor its new content has changed. Thread-safe. */
-    boolean isStaged(String name) throws IOException {
-        StagedFile file = earlier.get(name);
-        return file != null && isOriginal(file) && isIntact(file);
-    }
-
     /** Keeps what an interrupted run has staged under a name, or returns false. Its other files are not applied. */
     boolean keep(String name) throws IOException {
         StagedFile file = earlier.get(name);

@@ -3,11 +3,9 @@ package org.parasift.cli.internal.note;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.util.Optional;
 import org.parasift.train.io.AtomicFile;
 
@@ -42,25 +40,15 @@ public final class FileNote {
         if (Files.exists(file)) {
             return Optional.of(new String(Files.readAllBytes(file), UTF_8));
         }
-        try {
-            UserDefinedFileAttributeView attributes = attributes();
-            ByteBuffer text = ByteBuffer.allocate(attributes.size(name));
-            attributes.read(name, text);
-            return Optional.of(new String(text.array(), UTF_8));
-        } catch (IOException e) { // the attribute is missing or not supported
-            return Optional.empty();
-        }
+        return Attributes.read(owner, name);
     }
 
     /** Replaces the text. The file comes first, so that a failure leaves no outdated attribute in effect. */
     public void write(String text) throws IOException {
         AtomicFile.write(file, out -> out.write(text.getBytes(UTF_8)));
-        try {
-            attributes().write(name, UTF_8.encode(text));
-        } catch (IOException e) { // not supported, so the file stays
-            return;
+        if (Attributes.write(owner, name, text)) {
+            Files.delete(file);
         }
-        Files.delete(file);
     }
 
     /** Returns the time by the clock that dates the folder's files, which may be coarse or another machine's. */
@@ -71,13 +59,5 @@ public final class FileNote {
         } finally {
             Files.delete(probe);
         }
-    }
-
-    private UserDefinedFileAttributeView attributes() throws IOException {
-        UserDefinedFileAttributeView view = Files.getFileAttributeView(owner, UserDefinedFileAttributeView.class);
-        if (view == null) {
-            throw new IOException(owner + " has no extended attributes");
-        }
-        return view;
     }
 }

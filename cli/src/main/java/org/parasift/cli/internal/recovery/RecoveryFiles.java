@@ -1,6 +1,7 @@
 package org.parasift.cli.internal.recovery;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,35 +9,65 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.write.RemovalLog;
 import org.parasift.train.io.AtomicFile;
 
 /**
  * The log and the rejects of {@code clean}. They hold the text that a run removes, so they are as private as its input, and are
  * {@linkplain #finish finished} before the input is replaced.
  *
- * @param log null without {@code --removed}
+ * @param namedLog null without {@code --removed}
+ * @param inPlace null unless the run replaces its input
  * @param rejects null without {@code --rejects}
  * @param first the index of the first of these files among the run's {@link OutputFiles}
  */
 public record RecoveryFiles(
-        Console console, @Nullable Path log, @Nullable Rejects rejects, int first) {
+        Console console,
+        @Nullable Path namedLog,
+        @Nullable InPlaceLog inPlace,
+        @Nullable Rejects rejects,
+        int first) {
     public boolean isEmpty() {
-        return log == null && rejects == null;
+        return !hasLog() && rejects == null;
+    }
+
+    public boolean hasLog() {
+        return namedLog != null || inPlace != null;
     }
 
     /** Returns the files to open with the output. */
     public List<Path> paths() {
-        List<Path> paths = new ArrayList<>();
-        if (log != null && !OptionValues.isDash(log)) {
-            paths.add(log);
-        }
+        List<Path> paths = logs();
         if (rejects != null) {
             rejects.file().ifPresent(paths::add);
         }
         return paths;
+    }
+
+    private List<Path> logs() {
+        List<Path> logs = new ArrayList<>();
+        if (inPlace != null) {
+            logs.add(inPlace.file());
+        }
+        if (namedLog != null && !OptionValues.isDash(namedLog) && !logs.contains(namedLog)) {
+            logs.add(namedLog);
+        }
+        return logs;
+    }
+
+    /** Returns whether {@code --removed} names the log of another run in place. A run over the same input keeps a copy instead. */
+    public boolean wouldReplaceOnlyCopy() throws IOException {
+        if (namedLog == null || OptionValues.isDash(namedLog)) {
+            return false;
+        }
+        return inPlace == null
+                ? RemovalLog.of(namedLog) == RemovalLog.IN_PLACE
+                : RemovalLog.isOfOther(namedLog, inPlace.replaced());
     }
 
     /** Limits the files to those who can read the inputs. Call it before they are opened. */
@@ -53,6 +84,19 @@ public record RecoveryFiles(
         }
     }
 
+    /** Keeps the reader of one output from ending the others quietly. A report comes last, so its own reader may. */
+    public void failOnClosedPipe(@Nullable OutputFiles files, ReportOption report) {
+        if (isEmpty() && !report.isWanted()) {
+            return; // there is no other output
+        }
+        if (!report.instead()) {
+            console.out().failOnClosedPipe();
+        }
+        if (files != null) {
+            files.failOnClosedPipe();
+        }
+    }
+
     /** Connects the rejects to their file, or opens their folder. */
     public void open(@Nullable OutputFiles files) throws IOException {
         if (rejects != null) {
@@ -60,33 +104,50 @@ public record RecoveryFiles(
         }
     }
 
-    /** Returns the output for removed spans, or null without a log. */
+    /** Returns the output for the log, or null if there is none. */
     @Nullable
-    public RecordOutput spans(@Nullable OutputFiles files) {
-        if (log == null) {
-            return null;
+    public LogOutput log(@Nullable OutputFiles files) throws IOException {
+        List<RecordOutput> outputs = new ArrayList<>();
+        for (int i = 0; files != null && i < logs().size(); i++) {
+            outputs.add(files.out(first + i));
         }
-        return files == null || OptionValues.isDash(log) ? console.out() : files.out(first);
+        if (OptionValues.isDash(namedLog)) {
+            outputs.add(console.out());
+        }
+        return outputs.isEmpty() ? null : new LogOutput(outputs, inPlace == null ? "" : inPlace.replaced());
     }
 
     /** Does everything that must precede the completion of the output files. */
-    public void finish(@Nullable OutputFiles files, boolean replacesInput) throws IOException {
+    public void finish(@Nullable OutputFiles files) throws IOException {
         if (rejects != null) {
-            rejects.end(replacesInput);
+            rejects.end(inPlace != null);
         }
-        if (OptionValues.isDash(log)) {
-            endLogOnStandardOutput(replacesInput);
+        if (OptionValues.isDash(namedLog)) {
+            endLogOnStandardOutput();
         }
-        if (replacesInput && files != null) {
+        if (inPlace != null && files != null) {
             files.awaitDelivery();
-            keepEarlier();
+            if (first > 0) { // the lines for the files of a folder are checked one by one
+                requireRestorable(inPlace, files);
+            }
+        }
+        keepEarlier();
+    }
+
+    private void requireRestorable(InPlaceLog log, OutputFiles files) throws IOException {
+        try (InputStream cleaned = files.written(0);
+                InputStream lines = files.written(first)) {
+            log.requireRestorable(cleaned, lines);
+        } catch (InvalidInputException e) {
+            files.discard();
+            throw e;
         }
     }
 
     /** Makes sure that such a log is whole, even if the JVM has begun to shut down. */
-    private void endLogOnStandardOutput(boolean replacesInput) throws IOException {
+    private void endLogOnStandardOutput() throws IOException {
         console.out().flush();
-        if (replacesInput) {
+        if (inPlace != null) {
             console.out().awaitDelivery();
         }
         if (!console.out().end()) {
@@ -97,7 +158,8 @@ public record RecoveryFiles(
     /** Copies the log and rejects of an earlier run, which may have all that is left of the text it removed from the input. */
     private void keepEarlier() throws IOException {
         for (Path file : paths()) {
-            if (Files.isRegularFile(file) && !AtomicFile.isDevice(file) && Files.size(file) > 0) {
+            boolean mayBeOnlyCopy = inPlace != null || RemovalLog.of(file) != RemovalLog.REPLACEABLE;
+            if (mayBeOnlyCopy && Files.isRegularFile(file) && !AtomicFile.isDevice(file) && Files.size(file) > 0) {
                 console.complain("kept the earlier " + file + " as " + NumberedNames.copy(AtomicFile.linked(file)));
             }
         }

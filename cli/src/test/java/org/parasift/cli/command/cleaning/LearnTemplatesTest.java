@@ -95,8 +95,11 @@ class LearnTemplatesTest {
         Path here = fill("here");
         String command = "clean @/articles --threads 1 --drop editors --out-dir @/articles";
         interruptAtTheFirstFailure(words(command, here));
-        assertThat(footers(contents(here).toString())).isEqualTo(ARTICLES);
+        assertThat(here.resolve("articles/a0.txt")).content().contains(FOOTER);
         Run.in(root, "", (Object[]) words(command + " --resume", here));
+        Path log = here.resolve("articles/.parasift.removed.jsonl");
+        assertThat(footers(Files.readString(log))).isEqualTo(ARTICLES);
+        Files.delete(log);
         assertThat(contents(here).toString()).doesNotContain(FOOTER, ".parasift");
     }
 

@@ -140,8 +140,7 @@ class OffTopicTest {
         Path out = root.resolve("out.csv");
         for (List<Object> words : List.of(
                 List.<Object>of("clean", in, "-o", out, "--rejects", in),
-                List.<Object>of("clean", in, "-o", out, "--rejects", out),
-                List.<Object>of("clean", in, "-o", in, "--skip-off-topic"))) {
+                List.<Object>of("clean", in, "-o", out, "--rejects", out))) {
             Run run = Run.in(root, "", words.toArray());
             assertThat(run.code()).isEqualTo(ExitCode.WRONG_USAGE);
             assertThat(run.err()).contains("would overwrite");

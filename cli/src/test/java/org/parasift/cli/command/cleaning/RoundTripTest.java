@@ -97,6 +97,22 @@ class RoundTripTest {
         assertThat(root.resolve("restored")).doesNotExist();
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aFileThatIsCleanedInPlaceIsRestored(int seed) throws IOException {
+        Form form = begin(seed);
+        byte[] original = content(form, false);
+        Path file = Files.write(root.resolve("in." + form.suffix), original);
+        Path log = root.resolve(".parasift.in." + form.suffix + ".removed.jsonl");
+        List<Object> command = command(form, form.outputs.get(0));
+        command.addAll(List.of(file, "-o", file));
+
+        run(command).succeeded();
+        Run.in(root, "", "restore", file, "-o", file, "--removed", log).succeeded();
+
+        assertThat(file).as("%s", command).hasBinaryContent(original);
+    }
+
     private Form begin(int seed) {
         random = new Random(new Random(seed).nextLong());
         return Form.values()[seed % Form.values().length];

@@ -100,6 +100,31 @@ class FolderResumeTest {
     }
 
     @Test
+    void aResultWhoseInputHasChangedIsWrittenAgain() throws IOException {
+        clean("").succeeded();
+        write("out/a.txt", KEPT);
+        write("in/z.txt", Samples.TALKS);
+
+        clean("--resume").succeeded();
+
+        assertThat(root.resolve("out/a.txt")).hasContent(KEPT);
+        assertThat(root.resolve("out/z.txt")).hasContent(Samples.TALKS);
+    }
+
+    @Test
+    void aChangeOfMarkupAloneCounts() throws IOException {
+        String page =
+                "<html><body><p><a href='https://example.org/old'>Talks</a> " + Samples.TALKS + "</p></body></html>";
+        write("in/p.html", page);
+        clean("--markdown").succeeded();
+        write("in/p.html", page.replace("/old", "/new"));
+
+        clean("--markdown --resume").succeeded();
+
+        assertThat(root.resolve("out/p.md")).content().contains("/new");
+    }
+
+    @Test
     void filesOfTheRunBeforeTheInterruptedOneAreWrittenAgain() throws IOException {
         clean("").succeeded();
         Files.setLastModifiedTime(root.resolve("out/z.txt"), FileTime.fromMillis(1_000_000_000_000L));

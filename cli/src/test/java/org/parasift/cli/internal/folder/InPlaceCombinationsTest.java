@@ -35,6 +35,7 @@ import org.parasift.cli.testing.Samples;
 @DisabledOnOs(OS.WINDOWS)
 @Tag("ci")
 class InPlaceCombinationsTest {
+    private static final String HIDDEN_LOG = ".parasift.removed.jsonl";
     private static final String EARLIER_LOG = "kept the earlier";
 
     @TempDir
@@ -89,19 +90,17 @@ class InPlaceCombinationsTest {
                 .filter(flag -> random.nextInt(3) == 0)
                 .toList());
         flags.add(pick(random, List.of("--threads=1", "--threads=3")));
-        boolean logged = fault.isLate() || random.nextBoolean();
-        if (logged) {
+        if (fault.isLate() || random.nextBoolean()) {
             flags.add("--removed=@/log.jsonl");
         }
         try {
-            check(fault, flags, logged, random.nextLong(), random.nextBoolean());
+            check(fault, flags, random.nextLong(), random.nextBoolean());
         } catch (AssertionError | IOException | RuntimeException e) {
             throw new AssertionError("seed " + seed + ", " + fault + ", " + flags + ": " + e.getMessage(), e);
         }
     }
 
-    private void check(Fault fault, List<String> flags, boolean logged, long seed, boolean restoresAtOnce)
-            throws IOException {
+    private void check(Fault fault, List<String> flags, long seed, boolean restoresAtOnce) throws IOException {
         RandomFolder folder = RandomFolder.write(root.resolve("disturbed"), new Random(seed));
         RandomFolder twin = RandomFolder.write(root.resolve("undisturbed"), new Random(seed));
         Map<String, FolderState.File> originals = FolderState.of(folder.path());
@@ -126,12 +125,10 @@ class InPlaceCombinationsTest {
         succeed(clean(twin, flags));
         assertCleaned(twin, originals, flags);
         if (fault != Fault.NONE) {
-            resume(folder, flags, logged && (fault == Fault.POWER_FAILURE || fault == Fault.EDITED));
+            resume(folder, flags, fault == Fault.POWER_FAILURE || fault == Fault.EDITED);
         }
-        assertThat(FolderState.of(folder.path())).as("resumed").isEqualTo(FolderState.of(twin.path()));
-        if (logged) {
-            assertRestores(folder, originals);
-        }
+        assertThat(withoutLog(folder)).as("resumed").isEqualTo(withoutLog(twin));
+        assertRestores(folder, originals);
     }
 
     /** Covers each kind of input with each kind of stream twice. */
@@ -165,6 +162,8 @@ class InPlaceCombinationsTest {
 
         if (Files.exists(log)) {
             run.succeeded();
+            String hidden = input.equals(news) ? HIDDEN_LOG : ".parasift." + input.getFileName() + ".removed.jsonl";
+            Files.delete(news.resolve(hidden));
             assertThat(FolderState.of(news)).as("cleaned").isNotEqualTo(originals);
             Run.in(root, "", "restore", input, output, "--removed", log).succeeded();
             assertThat(FolderState.of(news)).as("restored").isEqualTo(originals);
@@ -261,9 +260,16 @@ class InPlaceCombinationsTest {
         }
     }
 
+    /** The log has the folder's path in the cause of a failure. */
+    private static Map<String, FolderState.File> withoutLog(RandomFolder folder) throws IOException {
+        Map<String, FolderState.File> files = FolderState.of(folder.path());
+        files.remove(HIDDEN_LOG);
+        return files;
+    }
+
     private static void assertCleaned(RandomFolder folder, Map<String, FolderState.File> originals, List<String> flags)
             throws IOException {
-        Map<String, FolderState.File> cleaned = FolderState.of(folder.path());
+        Map<String, FolderState.File> cleaned = withoutLog(folder);
         cleaned.remove("b-page.txt");
         assertThat(cleaned).containsOnlyKeys(originals.keySet());
         for (String name : folder.articles()) {
@@ -285,10 +291,14 @@ class InPlaceCombinationsTest {
     }
 
     private void assertRestores(RandomFolder folder, Map<String, FolderState.File> originals) throws IOException {
+        Path hidden = folder.path().resolve(HIDDEN_LOG);
         Path log = folder.path().resolveSibling("log.jsonl");
+        if (Files.exists(hidden)) {
+            Files.move(hidden, log);
+        }
         for (int repeats = 0; repeats < 2; repeats++) {
-            Run run = Run.in(root, "", "restore", folder.path(), "--out-dir", folder.path(), "--removed", log);
-            assertThat(run.err()).contains("1 failed (no paragraph)");
+            Run.in(root, "", "restore", folder.path(), "--out-dir", folder.path(), "--removed", log)
+                    .succeeded();
             Map<String, FolderState.File> restored = FolderState.of(folder.path());
             restored.remove("b-page.txt");
             assertThat(restored).as("restored").isEqualTo(originals);

@@ -110,14 +110,16 @@ class InPlaceRecoveryTest {
         assertThat(run(command).code()).isZero();
 
         assertThat(Files.isSameFile(staged, root.resolve("in/a1.txt"))).isTrue();
-        assertThat(articles().values()).containsOnly(STORY, "");
+        Files.move(root.resolve("in/.parasift.removed.jsonl"), root.resolve("log.jsonl"));
+        assertCleanedAndRestorable("log.jsonl");
     }
 
     @Test
-    void resumeWithOtherOptionsStartsAgain() throws IOException {
+    void resumeWithOtherOptionsIsRefused() throws IOException {
         String command = "clean @/in --out-dir @/in --any-topic --lenient --threads 1";
         Run.interruptAtMessage(root, "m-blank.txt", words(command + " --drop minister"));
-        assertThat(run(command + " --resume").code()).isZero();
+        assertThat(run(command + " --resume").err()).contains("other inputs, options or model");
+        assertThat(run(command).code()).isZero();
         assertThat(articles()).containsEntry("a1.txt", STORY);
     }
 
@@ -209,9 +211,8 @@ class InPlaceRecoveryTest {
         Path log = root.resolve("log.jsonl");
         Files.writeString(log, Files.readString(log).replace("crc32c", checksums ? "crc32c" : "unknown"));
         Files.writeString(root.resolve("in/a1.txt"), STORY + PROMPT);
-        assertThat(run("restore @/in/b/.. --out-dir @/in --removed @/log.jsonl").err())
-                .contains("m-blank.txt: no paragraph")
-                .doesNotContain("does not match");
+        assertThat(run("restore @/in/b/.. --out-dir @/in --removed @/log.jsonl").code())
+                .isZero();
         assertThat(articles()).isEqualTo(originals);
     }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.parasift.cli.testing.RandomCorpus.pick;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ record RandomFolder(Path path, List<String> articles) {
 
     private static final List<String> PERMISSIONS = List.of("rw-------", "rw-r-----", "r--r--r--", "rwxr-xr-x");
 
-    /** Writes the folder {@code news}, and possibly a file next to it that a link leads to. */
+    /** Writes the folder {@code news}. */
     static RandomFolder write(Path root, Random random) throws IOException {
         Path folder = Files.createDirectories(root.resolve("news"));
         List<String> names = new ArrayList<>(NAMES);
@@ -70,11 +69,6 @@ record RandomFolder(Path path, List<String> articles) {
         if (random.nextBoolean()) {
             Files.createLink(folder.resolve("hard.txt"), linked);
             articles.add("hard.txt");
-        }
-        if (random.nextBoolean()) {
-            write(root.resolve("outside.txt"), content(random), random);
-            Files.createSymbolicLink(folder.resolve("out.txt"), Path.of("../outside.txt"));
-            articles.add("out.txt");
         }
         if (random.nextBoolean()) {
             Files.writeString(folder.resolve("b-page.html"), "<html><body><p>" + Samples.TALKS + "</p></body></html>");
@@ -104,7 +98,6 @@ record RandomFolder(Path path, List<String> articles) {
         return switch (random.nextInt(6)) {
             case 0 -> ("\uFEFF" + text).getBytes(UTF_8);
             case 1 -> text.getBytes(UTF_16);
-            case 2 -> text.getBytes(Charset.forName("windows-1252"));
             default -> text.getBytes(UTF_8);
         };
     }

@@ -71,7 +71,7 @@ public final class Restorer {
     /** Like {@link #fromFolder(Sink)}. If the sink replaces the cleaned files, those of omitted articles are checked too. */
     public void fromFolder(boolean inPlace, Sink sink) throws IOException {
         for (JsonNode record = next(); record != null; record = next()) {
-            boolean untouched = inPlace && record.path("inPlace").asBoolean() && isFailure(record);
+            boolean untouched = inPlace && !record.path("replaced").asText().isEmpty() && isFailure(record);
             if (untouched || isLost(record)) {
                 continue;
             }

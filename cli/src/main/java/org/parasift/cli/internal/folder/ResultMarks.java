@@ -1,0 +1,91 @@
+package org.parasift.cli.internal.folder;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.parasift.cli.internal.note.Attributes;
+
+/**
+ * Tells the results in an output folder from the user's own files. Each result has a mark with the checksums of its input and of its
+ * content. Programs expect only results in the folder, so the mark is an extended attribute. Where the file system has none, it is
+ * a line of the hidden file {@code .parasift.results}. Only {@link #add} is not thread-safe.
+ */
+public final class ResultMarks {
+    /** Explains why a file is not replaced. */
+    public static final String FOREIGN =
+            "a file that Parasift did not write, or that has been edited (delete it, or choose another folder)";
+
+    private static final String ATTRIBUTE = "parasift.result";
+
+    private final Path folder;
+    private final Path list;
+
+    /** The marks that earlier runs have listed, by the encoded name of their file. */
+    private final Map<String, String> listed = new HashMap<>();
+
+    public ResultMarks(Path folder) throws IOException {
+        this.folder = folder;
+        this.list = folder.resolve(".parasift.results");
+        for (String line : StagingFolder.lines(list)) {
+            int space = line.indexOf(' ');
+            if (space > 0) {
+                listed.put(line.substring(0, space), line.substring(space + 1));
+            }
+        }
+    }
+
+    /** Returns whether writing this content loses nothing: the file is missing, already has it, or is an unedited result. */
+    public boolean mayWrite(String name, byte[] content) throws IOException {
+        Path file = folder.resolve(name);
+        if (!Files.isRegularFile(file)) {
+            return true;
+        }
+        String current = StagedFile.checksum(file);
+        return current.equals(StagedFile.checksum(content))
+                || marks(name).stream().anyMatch(mark -> mark.endsWith(" " + current));
+    }
+
+    /** Returns whether a file is marked as a result of any input. */
+    boolean has(String name) {
+        return !marks(name).isEmpty();
+    }
+
+    /** Returns whether a file was written for the input with this checksum. It may have been edited since. */
+    boolean isResultOf(String name, String input) {
+        return marks(name).stream().anyMatch(mark -> mark.startsWith(input + " "));
+    }
+
+    private List<String> marks(String name) {
+        Optional<String> attribute = Attributes.read(folder.resolve(name), ATTRIBUTE);
+        return Stream.concat(attribute.stream(), Stream.ofNullable(listed.get(URLEncoder.encode(name, UTF_8))))
+                .toList();
+    }
+
+    /** Returns the mark for a result. */
+    static String of(String input, byte[] content) {
+        return input + " " + StagedFile.checksum(content);
+    }
+
+    /** Marks a file that has been written. */
+    void add(String name, String mark) throws IOException {
+        Path file = folder.resolve(name);
+        if (!Files.isRegularFile(file)) {
+            return;
+        }
+        String key = URLEncoder.encode(name, UTF_8);
+        boolean needsList = !Attributes.write(file, ATTRIBUTE, mark) || listed.containsKey(key);
+        if (needsList && !mark.equals(listed.get(key))) {
+            // The line break comes first, in case an interruption has cut off the previous line.
+            Files.writeString(list, "\n" + key + " " + mark, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+    }
+}

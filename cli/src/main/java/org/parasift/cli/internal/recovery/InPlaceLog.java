@@ -1,0 +1,104 @@
+package org.parasift.cli.internal.recovery;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.write.Restorer;
+import org.parasift.train.io.AtomicFile;
+
+/**
+ * The log that undoes a run in place. It is the file of {@code --removed}, or else a new hidden file, which no run reads as input. A
+ * pipe or device does not count, because nothing shows that it stores what it is given.
+ *
+ * @param target the file or folder that is cleaned in place
+ */
+public record InPlaceLog(Path target, Path file) {
+    /** Chooses the log of a run. An interrupted run has not created its log, so resuming chooses the same name. */
+    public static InPlaceLog next(Path target, @Nullable Path named) throws IOException {
+        return new InPlaceLog(target, named != null && isFile(named) ? named : hidden(target, 1));
+    }
+
+    /** Returns the log of a run that was interrupted after it had completed that. */
+    public static InPlaceLog latest(Path target, @Nullable Path named) throws IOException {
+        return new InPlaceLog(target, named != null && isFile(named) ? named : hidden(target, 0));
+    }
+
+    private static boolean isFile(Path named) {
+        return !OptionValues.isDash(named) && !AtomicFile.isDevice(named);
+    }
+
+    private static Path hidden(Path target, int afterLast) throws IOException {
+        Path first = Files.isDirectory(target)
+                ? target.resolve(".parasift.removed.jsonl")
+                : target.resolveSibling(".parasift." + target.getFileName() + ".removed.jsonl");
+        return NumberedNames.of(first, Math.max(1, NumberedNames.last(first) + afterLast));
+    }
+
+    /** Returns the target's name in the log, which is the same however the user has spelled it. */
+    String replaced() throws IOException {
+        return String.valueOf(target.toRealPath().getFileName());
+    }
+
+    /** Returns the arguments that undo the run. */
+    public List<String> restoreArguments() {
+        String option = Files.isDirectory(target) ? "--out-dir" : "-o";
+        return List.of("restore", argument(target), option, argument(target), "--removed", argument(file));
+    }
+
+    /** Keeps a path from being taken for an option or a file of arguments. */
+    private static String argument(Path path) {
+        String name = path.toString();
+        return name.isEmpty() || name.startsWith("-") || name.startsWith("@") ? "./" + name : name;
+    }
+
+    /** Restores the target file from its new content and log, and throws unless the result equals the file. */
+    void requireRestorable(InputStream cleaned, InputStream log) throws IOException {
+        try (InputStream original = new BufferedInputStream(Files.newInputStream(target))) {
+            Comparison comparison = new Comparison(original);
+            new Restorer(reader(log), file.toString(), target.toString(), reason -> {})
+                    .fromFile(reader(cleaned), comparison);
+            if (original.read() >= 0) {
+                throw comparison.difference();
+            }
+        }
+    }
+
+    private static BufferedReader reader(InputStream in) {
+        return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+    }
+
+    private final class Comparison implements Restorer.Sink {
+        private final InputStream original;
+        private long line = 1;
+
+        Comparison(InputStream original) {
+            this.original = original;
+        }
+
+        @Override
+        public void write(String name, byte[] restored) throws IOException {
+            int mismatch = Arrays.mismatch(restored, original.readNBytes(restored.length));
+            for (int i = 0; i < (mismatch < 0 ? restored.length : mismatch); i++) {
+                line += restored[i] == '\n' ? 1 : 0;
+            }
+            if (mismatch >= 0) {
+                throw difference();
+            }
+        }
+
+        InvalidInputException difference() {
+            String found = "bytes that restore could not give back, so the file was left unchanged";
+            return new InvalidInputException(target.toString(), line, found, "-o with another file");
+        }
+    }
+}
