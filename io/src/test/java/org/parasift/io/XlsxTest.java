@@ -63,6 +63,14 @@ class XlsxTest {
         assertThat(warnings).singleElement().asString().startsWith("in.xlsx:S1:A2: a formula without");
     }
 
+    @ParameterizedTest
+    @CsvSource({"hidden", "veryHidden"})
+    void aHiddenSheetIsSkippedAndReported(String state) throws IOException {
+        String sameRows = "<sheet name='Notes' state='" + state + "' r:id='r1'/>";
+        assertThat(read("<c><v>7</v></c>", sameRows)).containsExactly("in:1 7");
+        assertThat(warnings).singleElement().asString().startsWith("in.xlsx:Notes: a hidden sheet, skipped");
+    }
+
     @Test
     void sheetsHaveTheirOwnLayoutAndKeepTheirOrder() throws IOException {
         assertThat(sheets(

@@ -18,7 +18,10 @@ import java.util.function.BiConsumer;
 import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 
-/** Streams the rows of all sheets in an Excel workbook (ECMA-376). Formulas give their stored results. */
+/**
+ * Streams the rows of the visible sheets in an Excel workbook (ECMA-376). Formulas give their stored results. Hidden
+ * rows and columns are part of their table, as when Excel saves it as CSV.
+ */
 public final class XlsxRows implements RowSource {
     private static final int MAX_COLUMNS = 16_384;
     private static final int MAX_NUMBER_LENGTH = 400;
@@ -114,11 +117,11 @@ public final class XlsxRows implements RowSource {
                 }
                 sheet = next.name().isEmpty() ? next.part() : next.name();
                 number = 0;
-                if (next.hidden()) {
-                    warnings.accept("a hidden sheet is read like the others", sheet);
-                }
                 // A hidden VBA module is listed as a sheet without a part.
-                rows = next.part().isEmpty() ? null : zip.open(next.part());
+                if (next.hidden() && !next.part().isEmpty()) {
+                    warnings.accept("a hidden sheet, skipped (to read it, unhide it in Excel)", sheet);
+                }
+                rows = next.hidden() || next.part().isEmpty() ? null : zip.open(next.part());
             }
             return row(rows);
         } catch (XMLStreamException | RuntimeException e) {
