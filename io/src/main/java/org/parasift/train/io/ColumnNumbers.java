@@ -147,6 +147,10 @@ final class ColumnNumbers {
         if (first.stream().map(Field::plain).anyMatch(name -> isKnown(fields, name))) {
             return message;
         }
+        if (fields.isWanted(Field.LABEL) && isOneColumn(rows)) {
+            return "lines of one column, as OpenNLP, Mallet and Tribuo read them (expected a table; separate the label"
+                    + " from the text with a tab, and add a header)";
+        }
         int text = 0;
         for (int i = 1; i < first.size(); i++) {
             text = length(rows, i) > length(rows, text) ? i : text;
@@ -156,6 +160,15 @@ final class ColumnNumbers {
         }
         String label = fields.isWanted(Field.LABEL) ? " --label-column " + (first.size() == 2 ? 2 - text : "N") : "";
         return message + "; for a table without a header, give column numbers: --text-column " + (text + 1) + label;
+    }
+
+    /** Returns whether rows have no separator, or only as punctuation, which divides each into another number of cells. */
+    private static boolean isOneColumn(List<List<String>> rows) {
+        List<String> first = rows.get(0);
+        long alike = rows.stream()
+                .filter(row -> row.size() > 1 && row.size() == first.size())
+                .count();
+        return words(first.get(0)) >= MIN_WORDS && 2 * alike <= rows.size();
     }
 
     private static boolean isKnown(FieldNames fields, String name) {

@@ -78,6 +78,9 @@ public final class DataReaders {
         UnsupportedFormat.refuse(head.getBytes(StandardCharsets.ISO_8859_1));
         String text = head.stripLeading();
         boolean labelled = options.fields().isWanted(Field.LABEL);
+        if (labelled) {
+            UnsupportedFormat.refuseToolkitData(options.name(), head);
+        }
         // A value of a table without a header may begin like any other format.
         if (options.fields().isNumbered() && !json.orElseGet(() -> beginsJson(text))) {
             return new TableReader(window, options, () -> false);

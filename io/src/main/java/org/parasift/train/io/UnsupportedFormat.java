@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Recognizes unsupported file formats and suggests how to convert them. */
 public final class UnsupportedFormat {
@@ -46,6 +47,12 @@ public final class UnsupportedFormat {
     /** The offset of the signature in a tar archive, which begins with a file name. */
     private static final int TAR_MAGIC = 257;
 
+    /** Matches the first declaration, which comments may precede. */
+    private static final Pattern ARFF = Pattern.compile("(?id)(?:\\s*+%.*+)*+\\s*+@relation\\s");
+
+    /** Matches a label and the first two of its numbered features. */
+    private static final Pattern LIBSVM = Pattern.compile("[-+0-9.,]++(?: (?:qid|[0-9]++):[-+0-9.eE]++){2}(?!\\S)");
+
     private UnsupportedFormat() {}
 
     /** Describes a file whose suffix is that of an unsupported format, and how to convert it. */
@@ -55,6 +62,16 @@ public final class UnsupportedFormat {
                 .findFirst()
                 .map(format ->
                         format.found + format.expected.replaceFirst("^text", "").replaceFirst("^;", ":"));
+    }
+
+    /** Throws {@link MalformedDataException} if labelled data with this name and beginning is in another toolkit's format. */
+    static void refuseToolkitData(String file, String head) {
+        if (ARFF.matcher(head).lookingAt() || (head.startsWith("%") && file.endsWith(".arff"))) {
+            throw new MalformedDataException(0, "an ARFF file of Weka", "a table or JSON; save it as CSV");
+        }
+        if (LIBSVM.matcher(head).lookingAt()) {
+            throw new MalformedDataException(0, "feature vectors in LIBSVM format", "a table or JSON with the texts");
+        }
     }
 
     /** Throws {@link MalformedDataException} if a file with these first bytes has an unsupported format. */
