@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 public final class FormulaEscape {
     private static final String SIGNS = "=+-@＝＋－＠";
 
-    /** Matches what starts with a sign, but is not evaluated: a number, or the sign alone. */
+    /** Matches what starts with a sign, but is not evaluated: the sign alone, an id from standard input, or a number. */
     private static final Pattern HARMLESS =
-            Pattern.compile(".|[-+](?:[0-9]++(?:[.,][0-9]++)?+|[.,][0-9]++)(?:[eE][-+]?+[0-9]++)?+");
+            Pattern.compile(".|-:[0-9]++|[-+](?:[0-9]++(?:[.,][0-9]++)?+|[.,][0-9]++)(?:[eE][-+]?+[0-9]++)?+");
 
     private FormulaEscape() {}
 

@@ -1,5 +1,7 @@
 package org.parasift.io.internal.write;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
@@ -10,10 +12,17 @@ import org.parasift.io.internal.spreadsheet.FormulaEscape;
 public record TableLines(char separator) {
     /** Appends a row and its line feed, quoting and {@linkplain FormulaEscape escaping} the values that require it. */
     public void append(StringBuilder table, Object... values) {
-        for (int i = 0; i < values.length; i++) {
-            String value = values[i].toString();
-            table.append(CleanedTable.quote(FormulaEscape.escape(value), separator))
-                    .append(i + 1 < values.length ? separator : '\n');
+        appendCells(
+                table,
+                Stream.of(values)
+                        .map(value -> FormulaEscape.escape(value.toString()))
+                        .toList());
+    }
+
+    /** Appends a row of cells that are already escaped, or that are copied from a table and stay as they are. */
+    public void appendCells(StringBuilder table, List<String> cells) {
+        for (int i = 0; i < cells.size(); i++) {
+            table.append(CleanedTable.quote(cells.get(i), separator)).append(i + 1 < cells.size() ? separator : '\n');
         }
     }
 }

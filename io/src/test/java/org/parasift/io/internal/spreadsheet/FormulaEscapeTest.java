@@ -16,7 +16,7 @@ class FormulaEscapeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "'", "-", "+", "-7", "+3,5", "-.5", "-1.5e-3", "'Tis", "a=b", "\nText"})
+    @ValueSource(strings = {"", "'", "-", "+", "-:12", "-7", "+3,5", "-.5", "-1.5e-3", "'Tis", "a=b", "\nText"})
     void numbersAndTextStay(String value) {
         assertThat(FormulaEscape.escape(value)).isEqualTo(value);
         assertThat(FormulaEscape.unescape(value)).isEqualTo(value);
