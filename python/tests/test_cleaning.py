@@ -59,7 +59,7 @@ def test_clean_html_extracts_pages_and_fragments(html):
         ('<meta charset="windows-1251">', "cp1251", "Переговоры в Стамбуле"),
         ('<meta charset="shift_jis">', "shift_jis", "イスタンブールでの会談"),
         ('<meta charset="iso-8859-1">', "utf-8", "Gespräche in der Türkei"),
-        ("", "cp1252", "Gespräche in der Türkei"),
+        ('<meta charset="iso-8859-1">', "cp1252", "Gespräche in der Türkei"),
         ("", "utf-16", "Talks 😀"),
         ("", "utf-8-sig", "Talks 😀"),
     ],
@@ -71,9 +71,14 @@ def test_the_charset_of_a_page_is_detected(declaration, encoding, text):
     assert parasift.clean_html(page) == result
 
 
+def test_a_page_in_an_undeclared_charset_is_refused():
+    with pytest.raises(parasift.RecordError, match=r"page\.decode\('windows-1252'\)"):
+        parasift.clean_html("<p>Gespräche in der Türkei</p>".encode("cp1252"))
+
+
 def test_a_page_gives_the_result_of_the_command_line(tmp_path):
     file = tmp_path / "page.html"
-    file.write_bytes(PAGE.replace("Turkey", "Türkiye").encode("cp1252"))
+    file.write_bytes(PAGE.replace("Turkey", "Türkiye").encode("utf-16"))
     expected = json.loads(command_line("clean", file, "--to=jsonl"))
     result = parasift.clean_html(file.read_bytes())
     assert "Türkiye" in result.text

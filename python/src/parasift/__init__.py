@@ -80,7 +80,7 @@ def clean(text: str, *, title: str | None = None, site: _Site | None = None, **o
 def clean_html(
     html: str | bytes, *, title: str | None = None, site: _Site | None = None, **options: Unpack[Options]
 ) -> Cleaned:
-    """Extracts the article from a web page, using its markup. The charset of bytes is detected.
+    """Extracts the article from a web page, using its markup. Bytes must be UTF-8, or declare their charset.
 
     By default, an article that is not about geopolitics is emptied. Pass any_topic=True to keep it.
     """

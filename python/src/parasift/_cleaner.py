@@ -48,7 +48,7 @@ class Cleaner:
         return self._cleaned(text, self._answer(Request(), text, title, site))
 
     def clean_html(self, html: str | bytes, *, title: str | None = None, site: Site | None = None) -> Cleaned:
-        """Extracts the article from a web page, using its markup. The charset of bytes is detected.
+        """Extracts the article from a web page, using its markup. Bytes must be UTF-8, or declare their charset.
 
         An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
         """

@@ -34,7 +34,7 @@ import org.parasift.train.io.WrittenText;
  * String story = ArticleCleaner.builtIn().clean(page).text();
  * }</pre>
  *
- * <p>{@link #open(Path)} reads a file or folder one record at a time, and detects format, compression and charset as the command line
+ * <p>{@link #open(Path)} reads a file or folder one record at a time, and detects format and compression as the command line
  * does. You must close the result, and handle each {@link Document.Failed}: a record that cannot be read causes no exception.
  *
  * <pre>{@code
@@ -111,9 +111,10 @@ public final class ArticleIO {
             throw new NoSuchFileException(name);
         }
         return Documents.open(
-                List.of(name.equals(Documents.STANDARD_INPUT) ? "./" + name : name),
-                options,
-                InputStream.nullInputStream());
+                        List.of(name.equals(Documents.STANDARD_INPUT) ? "./" + name : name),
+                        options,
+                        InputStream.nullInputStream())
+                .withJavaAdvice();
     }
 
     /**
@@ -190,6 +191,7 @@ public final class ArticleIO {
      * @return its records, read one at a time; the caller must close them
      */
     public static Documents open(InputStream in, String name, ReadOptions options) {
-        return Documents.of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, ignored -> in);
+        return Documents.of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, ignored -> in)
+                .withJavaAdvice();
     }
 }

@@ -31,6 +31,7 @@ import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
+import org.parasift.train.io.TextDecoder;
 
 /**
  * Iterates over the records of files, folders and standard input, in the order given. Folders are read recursively,
@@ -55,6 +56,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     private final Notices notices;
     private ColumnSelector columns = ColumnSelector.BY_NAME;
     private TextCheck texts = new TextCheck();
+    private String charsetAdvice = TextDecoder.ADVICE;
 
     /** Opens files that are not on the default file system. */
     @FunctionalInterface
@@ -166,6 +168,12 @@ public final class Documents implements Iterator<Document>, Closeable {
         return this;
     }
 
+    /** Makes failures name the Java method that sets the charset, instead of the command's option. */
+    Documents withJavaAdvice() {
+        charsetAdvice = "name the charset, as in ReadOptions.DEFAULT.withEncoding(Charset.forName(\"windows-1252\"))";
+        return this;
+    }
+
     /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
     boolean hasExportAhead() {
         return ExportScan.anyAmong(sources, options);
@@ -186,7 +194,13 @@ public final class Documents implements Iterator<Document>, Closeable {
         }
         Document next = ahead;
         ahead = null;
-        return next;
+        return next instanceof Document.Failed failed
+                ? new Document.Failed(
+                        failed.id(),
+                        failed.reason().replace(TextDecoder.ADVICE, charsetAdvice),
+                        failed.source(),
+                        failed.rows())
+                : next;
     }
 
     /** Returns the next record, opening the next file if necessary, or null at the end of a file. */

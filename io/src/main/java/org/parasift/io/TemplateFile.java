@@ -41,7 +41,7 @@ import org.parasift.train.io.TextDecoder;
  * </pre>
  *
  * <p>Only {@code line} and {@code decision} are required, and {@code fraction} is ignored when reading. The file may have been
- * saved by a spreadsheet, with another separator, encoding or column order. A site or line that a spreadsheet would evaluate as a
+ * saved by a spreadsheet, with another separator or column order. A site or line that a spreadsheet would evaluate as a
  * formula is written after an apostrophe, which reading removes.
  */
 public final class TemplateFile {
@@ -128,11 +128,6 @@ public final class TemplateFile {
                     doubts.add(doubt, name + ":" + record.line());
                 }
             }
-            // The reader's other notices are about articles.
-            table.notices().lines().stream()
-                    .filter(notice -> notice.endsWith(TextDecoder.GUESSED))
-                    .map(notice -> notice.replace("see --encoding", "if it has another encoding, " + SAVE_AS))
-                    .forEach(warnings);
             doubts.lines().forEach(warnings);
             return SiteTemplates.of(templates);
         } catch (MalformedDataException e) {
@@ -143,7 +138,7 @@ public final class TemplateFile {
     /** The table reader suggests options that apply to articles only. */
     private static MalformedDataException withoutOptionHint(MalformedDataException problem) {
         String message = String.valueOf(problem.getMessage())
-                .replace("; see --encoding", "; " + SAVE_AS)
+                .replace(TextDecoder.ADVICE, SAVE_AS)
                 .replaceFirst("; see --[a-z-]+(?:, or [^)]+)?\\)$", ")")
                 .replaceFirst(" \\(see --[a-z-]+\\)", "");
         return new MalformedDataException(problem.line(), message);

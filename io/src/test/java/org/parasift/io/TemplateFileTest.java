@@ -87,7 +87,7 @@ class TemplateFileTest {
 
                 """.replace("\n", "\r\n");
         assertEquals(List.of(FOOTER), read(("\uFEFF" + table).getBytes(UTF_8)));
-        assertEquals(List.of(FOOTER), read(table.getBytes(Charset.forName("windows-1252"))));
+        assertEquals(List.of(FOOTER), read(table.getBytes(UTF_8)));
         assertEquals(List.of(FOOTER), read(("\uFEFF" + table.replace(';', '\t')).getBytes(UTF_16LE)));
     }
 
@@ -110,10 +110,9 @@ class TemplateFileTest {
     @Test
     void aFileThatWasSavedInACodePageIsReported() throws IOException {
         Charset turkish = Charset.forName("windows-1254");
-        assertThat(warnings("a,Yazarın son yazısı,drop", turkish))
-                .singleElement(STRING)
-                .startsWith("t.csv:2: not UTF-8, read as windows-1252")
-                .endsWith("save the file as CSV UTF-8)");
+        assertThatThrownBy(() -> warnings("a,Yazarın son yazısı,drop", turkish))
+                .hasMessageStartingWith("t.csv:2: byte 0xFD")
+                .hasMessageEndingWith("save the file as CSV UTF-8)");
         assertThat(warnings("a,Zapisz się na naszą listę mailową i śledź nas,drop", turkish))
                 .singleElement(STRING)
                 .startsWith("t.csv:2: seems to have '?' in place of letters");

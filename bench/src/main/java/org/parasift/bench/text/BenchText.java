@@ -132,7 +132,7 @@ public enum BenchText {
         }
         String text;
         try {
-            text = new TextDecoder(true, false).decodeFile(Files.readAllBytes(file), Optional.empty());
+            text = new TextDecoder(Optional.empty(), false).decodeFile(Files.readAllBytes(file), Optional.empty());
         } catch (MalformedDataException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }

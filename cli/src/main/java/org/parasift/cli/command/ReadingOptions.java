@@ -57,7 +57,7 @@ public class ReadingOptions implements Serializable {
             names = "--encoding",
             paramLabel = "NAME",
             converter = OptionValues.CharacterSet.class,
-            description = "Input charset, such as windows-1251 (default: detected; UTF-8, UTF-16 or windows-1252).")
+            description = "Input charset, such as windows-1252 (default: the one that the file declares, or UTF-8).")
     private @Nullable String encoding;
 
     @Option(

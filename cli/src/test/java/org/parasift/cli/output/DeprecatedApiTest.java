@@ -53,8 +53,8 @@ class DeprecatedApiTest {
         assertThatThrownBy(() -> Documents.open(List.of(empty.toString()), ReadOptions.USUAL, input("")))
                 .isInstanceOf(InputException.class);
         try (LineBatches batches = new LineBatches(List.of("-"), ReadOptions.USUAL, input("\n"))) {
-            LineCursor cursor =
-                    new LineCursor(Objects.requireNonNull(batches.next()), new TextDecoder(true, false), new Notices());
+            LineCursor cursor = new LineCursor(
+                    Objects.requireNonNull(batches.next()), new TextDecoder(Optional.empty(), false), new Notices());
             assertThat(cursor.advance()).isTrue();
             assertThatThrownBy(cursor::text)
                     .isInstanceOf(InputException.class)

@@ -46,6 +46,7 @@ public final class ReadOptions implements Serializable {
         private @Nullable String encoding;
         private boolean columns;
         private boolean emptyRows;
+        private boolean blankLines;
         private boolean blankRows;
         private boolean rowsInContext;
         private boolean interactive;
@@ -231,7 +232,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.wholeRecords = wholeRecords);
     }
 
-    /** {@return the charset of the input, or by default empty, to detect it} */
+    /** {@return the charset of the input, or by default empty, for the one that a file declares, or UTF-8} */
     public Optional<Charset> encoding() {
         return Optional.ofNullable(values.encoding).map(Charset::forName);
     }
@@ -239,7 +240,7 @@ public final class ReadOptions implements Serializable {
     /**
      * Returns a copy with the given {@link #encoding()}.
      *
-     * @param encoding the charset, or null to detect it
+     * @param encoding the charset, or null for the default
      * @return the new options
      */
     public ReadOptions withEncoding(@Nullable Charset encoding) {
@@ -289,6 +290,21 @@ public final class ReadOptions implements Serializable {
      */
     public ReadOptions withEmptyRows(boolean emptyRows) {
         return with(copy -> copy.emptyRows = emptyRows);
+    }
+
+    /** {@return whether a line of {@link Format#LINES} without text is an article without paragraphs, not a failed record} */
+    public boolean blankLines() {
+        return values.blankLines;
+    }
+
+    /**
+     * Returns a copy with the given {@link #blankLines()}.
+     *
+     * @param blankLines true to enable it
+     * @return the new options
+     */
+    public ReadOptions withBlankLines(boolean blankLines) {
+        return with(copy -> copy.blankLines = blankLines);
     }
 
     /** {@return whether a table row without any value is a record, instead of being skipped} */
@@ -431,6 +447,7 @@ public final class ReadOptions implements Serializable {
                 + (blankRows() ? ", blankRows" : "")
                 + (rowsInContext() ? ", rowsInContext" : "")
                 + (interactive() ? ", interactive" : "")
+                + (blankLines() ? ", blankLines" : "")
                 + (markdown() ? ", markdown" : "")
                 + (emptyRows() ? ", emptyRows]" : "]");
     }

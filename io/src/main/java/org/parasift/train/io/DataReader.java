@@ -33,7 +33,7 @@ public abstract class DataReader implements Closeable {
         this.notices = notices;
         this.window = window;
         this.options = options;
-        this.decoder = new TextDecoder(options.encoding(), options.lenient());
+        this.decoder = TextDecoder.of(window.input(), options);
         this.texts = new WrittenText(options, notices);
         this.articles = new ArticleFields(options, notices);
     }
@@ -65,13 +65,13 @@ public abstract class DataReader implements Closeable {
         return options.place(line);
     }
 
-    /** Decodes the window up to an index, and warns if the charset was guessed; {@code offset} is for messages. */
+    /** Decodes the window up to an index; {@code offset} and {@code line} locate its start for messages. */
     String decode(int end, long offset, long line) {
-        String text = decoder.decode(window.bytes(), window.start(), end, offset);
-        if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, place(line));
+        try {
+            return decoder.decode(window.bytes(), window.start(), end, offset);
+        } catch (MalformedDataException e) {
+            throw new MalformedDataException(line + e.line() - 1, String.valueOf(e.getMessage()));
         }
-        return text;
     }
 
     /** {@return all columns of the last record, if it is a table row} */

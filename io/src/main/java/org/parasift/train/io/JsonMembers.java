@@ -44,8 +44,7 @@ final class JsonMembers {
 
     private static Optional<JsonNode> parse(ByteWindow window, int end) {
         try {
-            return Optional.of(
-                    JsonSyntax.tree(new TextDecoder(true, true).decode(window.bytes(), window.start(), end, 0)));
+            return Optional.of(JsonSyntax.tree(TextDecoder.replacing().decode(window.bytes(), window.start(), end, 0)));
         } catch (MalformedDataException e) {
             return Optional.empty(); // the reader of the records reports it
         }

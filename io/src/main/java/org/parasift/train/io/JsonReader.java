@@ -68,11 +68,6 @@ public final class JsonReader extends DataReader {
     }
 
     @Override
-    public Charset charset() {
-        return decoder.guessed() ? Charsets.WINDOWS_1252 : super.charset();
-    }
-
-    @Override
     public @Nullable DataRecord next() throws IOException {
         while (true) {
             row = Optional.empty();

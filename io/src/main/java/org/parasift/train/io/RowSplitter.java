@@ -413,9 +413,16 @@ final class RowSplitter {
         return backslash ? ESCAPE.matcher(value).replaceAll("$1$2") : value.replace("\"\"", "\"");
     }
 
+    /** Throws {@link MalformedDataException} if the decoder refuses any cell of the row. */
+    void requireText(byte[] bytes, TextDecoder decoder, long offset) {
+        for (int i = 0; i < count; i++) {
+            decoder.decode(bytes, from[i], to[i], offset + from[i]);
+        }
+    }
+
     /** Returns a cell without failing on malformed bytes or counting them. */
     String cell(byte[] bytes, int index) {
-        return cell(bytes, index, new TextDecoder(true, true), 0);
+        return cell(bytes, index, TextDecoder.replacing(), 0);
     }
 
     /** Returns the value of such a {@link #cell(byte[], int) cell}. */

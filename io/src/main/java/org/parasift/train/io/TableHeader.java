@@ -52,7 +52,7 @@ record TableHeader(
                 if (best.line == 0) {
                     throw new MalformedDataException(0, "an empty file", "a table with a header line");
                 }
-                return best.header(window, fields);
+                return best.header(window, options);
             }
             window.fill();
         }
@@ -78,7 +78,7 @@ record TableHeader(
             int start = window.start() + named.start();
             return new Candidate(
                             sample.separator(), start, named.line(), named.cells(), 0, header.getAsInt() == 0, true)
-                    .header(window, fields);
+                    .header(window, options);
         }
         RowSplitter row = new RowSplitter(sample.separator());
         row.expect(sample.width(), sample.isQuoted(FieldNames.number(fields.name(fields.leading())) - 1));
@@ -147,16 +147,22 @@ record TableHeader(
             return names.size() != other.names.size() ? names.size() > other.names.size() : first && !other.first;
         }
 
-        TableHeader header(ByteWindow window, FieldNames fields) {
+        TableHeader header(ByteWindow window, RecordOptions options) {
+            char known = names.size() == 1 ? 0 : separator;
+            RowSplitter row = new RowSplitter(known);
+            row.split(window.bytes(), start, window.end(), true, Quotes.NAMES);
+            try {
+                row.requireText(window.bytes(), TextDecoder.of(window.input(), options), window.offset(0));
+            } catch (MalformedDataException e) {
+                throw new MalformedDataException(line, String.valueOf(e.getMessage()));
+            }
+            FieldNames fields = options.fields();
             try {
                 fields.findNeeded(names);
             } catch (MalformedDataException e) {
                 FirstRows sample = FirstRows.of(window, separators(window), separatorLine(window));
                 throw new MalformedDataException(line, ColumnNumbers.withAdvice(e, fields, sample.cells()));
             }
-            char known = names.size() == 1 ? 0 : separator;
-            RowSplitter row = new RowSplitter(known);
-            row.split(window.bytes(), start, window.end(), true, Quotes.NAMES);
             row.headerSeen();
             long below = line + TextDecoder.lines(window.bytes(), start, row.next());
             window.pass(row.next());

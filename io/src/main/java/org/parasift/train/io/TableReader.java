@@ -153,7 +153,9 @@ public final class TableReader extends DataReader {
                 blankLines++;
             } else if (!isEmpty() || (blankRows && row.count() == width && !isLine())) {
                 String wrong = wrongCount();
-                return record(begin, wrong, row.count() - (wrong.isEmpty() ? 0 : 1));
+                return wrong.isEmpty()
+                        ? record(begin, malformedCell(), row.count())
+                        : record(begin, wrong, row.count() - 1);
             }
             if (skipped.length() <= options.largest()) {
                 skipped.append(window.raw(window.start(), row.next()));
@@ -303,7 +305,7 @@ public final class TableReader extends DataReader {
     /** Consumes the current row and returns its record. Only the given number of leading values is reliable. */
     private Entry record(long begin, String reason, int whole) {
         DataRecord record = parse(begin, reason, whole);
-        TableRow all = allColumns(begin, record.wrong().isEmpty());
+        TableRow all = allColumns(record.wrong().isEmpty());
         skipped.setLength(0);
         window.pass(row.next());
         return new Entry(record, Optional.of(all));
@@ -320,7 +322,7 @@ public final class TableReader extends DataReader {
                 textColumn,
                 column -> {
                     try {
-                        return column + shift < whole ? value(column + shift, begin) : null;
+                        return column + shift < whole ? value(column + shift) : null;
                     } catch (MalformedDataException e) {
                         errors.add(String.valueOf(e.getMessage()));
                         return null;
@@ -333,19 +335,14 @@ public final class TableReader extends DataReader {
             columns.check(values, cells, begin);
         }
         Optional<JsonObject> object =
-                options.columns() && wrong.isEmpty() ? Optional.of(object(values, begin)) : Optional.empty();
+                options.columns() && wrong.isEmpty() ? Optional.of(object(values)) : Optional.empty();
         return new DataRecord(begin, number, values, wrong, object, "");
     }
 
-    /** Malformed bytes in a column that is only passed through do not fail the record. */
-    private TableRow allColumns(long begin, boolean valid) {
-        TextDecoder tolerant = new TextDecoder(options.encoding().isEmpty(), true);
+    private TableRow allColumns(boolean valid) {
         List<String> cells = new ArrayList<>();
         for (int i = 0; i < (valid ? width : row.count()); i++) {
-            cells.add(i < row.count() ? row.cell(window.bytes(), i, tolerant, 0) : "");
-        }
-        if (valid && !options.lenient() && tolerant.replaced() > 0) {
-            notices.add("malformed bytes outside the text column, replaced with U+FFFD", place(begin));
+            cells.add(i < row.count() ? row.cell(window.bytes(), i) : "");
         }
         String source = skipped + window.raw(window.start(), row.next());
         if (window.input().isTranscoded() && charset().canEncode()) {
@@ -356,7 +353,7 @@ public final class TableReader extends DataReader {
     }
 
     /** Returns the named columns of a row. */
-    private JsonObject object(Map<Field, String> values, long begin) {
+    private JsonObject object(Map<Field, String> values) {
         StringBuilder json = new StringBuilder("{");
         int textStart = 0;
         int textEnd = 0;
@@ -368,7 +365,7 @@ public final class TableReader extends DataReader {
                         .append(": ");
                 boolean text = has(Field.TEXT) && i == textColumn;
                 textStart = text ? json.length() : textStart;
-                json.append(JsonObject.quote(value(i + shift, begin)));
+                json.append(JsonObject.quote(value(i + shift)));
                 textEnd = text ? json.length() : textEnd;
             }
         }
@@ -377,12 +374,21 @@ public final class TableReader extends DataReader {
                 json.append('}').toString(), values.get(Field.ID), text, textStart, textEnd, "", "", List.of());
     }
 
-    private String value(int index, long begin) {
-        String value = FormulaEscape.unescape(row.cell(window.bytes(), index, decoder, window.offset(0)));
-        if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, place(begin));
+    private String value(int index) {
+        return FormulaEscape.unescape(row.cell(window.bytes(), index, decoder, window.offset(0)));
+    }
+
+    /** Returns the error of the first cell that is not text, or an empty string. Labelled data needs only its fields. */
+    private String malformedCell() {
+        if (options.lenient() || options.fields().isWanted(Field.LABEL)) {
+            return "";
         }
-        return value;
+        try {
+            row.requireText(window.bytes(), decoder, window.offset(0));
+            return "";
+        } catch (MalformedDataException e) {
+            return String.valueOf(e.getMessage());
+        }
     }
 
     /** Skips an oversized row. Only the values before the oversized one are known. */

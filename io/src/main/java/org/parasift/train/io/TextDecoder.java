@@ -14,48 +14,45 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Decodes UTF-8, falling back to windows-1252 for bytes that look like Western text. Other invalid bytes and NUL are
- * errors, or become U+FFFD if the decoder is lenient. Use one decoder per file. Not thread-safe.
+ * Decodes UTF-8, into which {@link EncodedInput} has converted any other known charset. Invalid bytes and NUL are errors,
+ * or become U+FFFD if the decoder is lenient. Use one decoder per file. Not thread-safe.
  */
 public final class TextDecoder {
-    /** The warning for text that was read as windows-1252. */
-    public static final String GUESSED = "not UTF-8, read as windows-1252 (see --encoding)";
+    /** Ends the error message for bytes whose charset is not known. */
+    public static final String ADVICE = "convert the file, or name its charset, as in --encoding windows-1252";
 
-    private final boolean western;
     private final boolean lenient;
 
-    /** The charset from which {@link EncodedInput} has converted the bytes. */
-    private final Charset source;
+    /** The charset from which {@link EncodedInput} has converted the bytes, if the user or a byte order mark named one. */
+    private Optional<Charset> source;
 
     private long replaced;
-    private boolean guessed;
     private boolean byteOrderMark;
     private boolean utf8 = true;
 
-    /** Creates a decoder that detects windows-1252 if {@code western}, and replaces bad bytes if {@code lenient}. */
-    public TextDecoder(boolean western, boolean lenient) {
-        this(western, lenient, StandardCharsets.UTF_8);
-    }
-
-    /** Creates a decoder for the bytes of an {@link EncodedInput}; {@code named} is the charset given by the user, if any. */
-    public TextDecoder(Optional<Charset> named, boolean lenient) {
-        this(named.isEmpty(), lenient, named.orElse(StandardCharsets.UTF_8));
-    }
-
-    private TextDecoder(boolean western, boolean lenient, Charset source) {
+    /** Creates a decoder that replaces bad bytes if {@code lenient}; {@code source} is the known charset of the file, if any. */
+    public TextDecoder(Optional<Charset> source, boolean lenient) {
         this.source = source;
-        this.western = western;
         this.lenient = lenient;
+    }
+
+    /** Creates a decoder for the bytes of a table or of JSON. */
+    static TextDecoder of(EncodedInput in, RecordOptions options) {
+        return new TextDecoder(sourceOf(in, options.encoding()), options.lenient());
+    }
+
+    private static Optional<Charset> sourceOf(EncodedInput in, Optional<Charset> named) {
+        return in.isMarked() || in.isTranscoded() ? Optional.of(in.charset()) : named;
+    }
+
+    /** Creates a decoder that never fails. */
+    public static TextDecoder replacing() {
+        return new TextDecoder(Optional.empty(), true);
     }
 
     /** {@return the number of malformed sequences and NUL chars replaced} */
     public long replaced() {
         return replaced;
-    }
-
-    /** {@return whether the last text was read as windows-1252} */
-    public boolean guessed() {
-        return guessed;
     }
 
     /** {@return whether the last whole file started with a byte order mark} */
@@ -73,9 +70,10 @@ public final class TextDecoder {
         try (EncodedInput in = EncodedInput.open(new ByteArrayInputStream(bytes), named)) {
             byte[] encoded = in.readAllBytes();
             byteOrderMark = in.byteOrderMark();
+            source = sourceOf(in, named);
             String text = decode(encoded, 0, encoded.length, Math.max(0, (long) bytes.length - encoded.length));
             int mark = byteOrderMark ? 3 : 0;
-            utf8 = !guessed && Arrays.equals(encoded, 0, encoded.length, bytes, mark, bytes.length);
+            utf8 = Arrays.equals(encoded, 0, encoded.length, bytes, mark, bytes.length);
             return text;
         } catch (IOException e) {
             throw new UncheckedIOException(e); // bytes in memory can always be read
@@ -91,7 +89,6 @@ public final class TextDecoder {
      */
     public String decode(byte[] bytes, int from, int to, long offset) {
         String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
-        guessed = false;
         // A text may contain U+FFFD itself, so finding one only triggers a closer check.
         if (text.indexOf('\uFFFD') < 0 && text.indexOf('\0') < 0) {
             return text;
@@ -99,10 +96,6 @@ public final class TextDecoder {
         int malformed = firstMalformed(bytes, from, to);
         if (malformed < 0) {
             return text;
-        }
-        if (western && bytes[malformed] != 0 && WesternText.isLikely(bytes, from, to)) {
-            guessed = true;
-            return new String(bytes, from, to - from, Charsets.WINDOWS_1252);
         }
         if (!lenient) {
             throw refusal(bytes[malformed], 1 + lines(bytes, from, malformed), offset + malformed - from);
@@ -112,6 +105,11 @@ public final class TextDecoder {
         String latin = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
         replaced += shown.chars().filter(c -> c == '\uFFFD').count() - latin.split("\u00EF\u00BF\u00BD", -1).length + 1;
         return shown;
+    }
+
+    /** Returns the error for a file that names no charset, and is not UTF-8 at an index. */
+    public static MalformedDataException unknownCharset(byte[] bytes, int at) {
+        return replacing().refusal(bytes[at], 1 + lines(bytes, 0, at), at);
     }
 
     /** Counts the line ends in part of a text. */
@@ -127,13 +125,13 @@ public final class TextDecoder {
         if (malformed == 0) {
             return new MalformedDataException(line, "NUL at byte " + offset, "text");
         }
-        if (!source.equals(StandardCharsets.UTF_8)) {
+        if (source.isPresent() && !source.get().equals(StandardCharsets.UTF_8)) {
             // The conversion has changed the byte and its offset.
             return new MalformedDataException(
-                    line, "malformed bytes", source.name() + "; see --encoding, or replace them with --lenient");
+                    line, "malformed bytes", source.get().name() + "; see --encoding, or replace them with --lenient");
         }
         String found = String.format(Locale.ROOT, "byte 0x%02X at offset %d", malformed, offset);
-        return new MalformedDataException(line, found, western ? "UTF-8; see --encoding" : "UTF-8");
+        return new MalformedDataException(line, found, source.isEmpty() ? "UTF-8; " + ADVICE : "UTF-8");
     }
 
     /** Returns the index of the first NUL or invalid UTF-8 byte, or -1. */

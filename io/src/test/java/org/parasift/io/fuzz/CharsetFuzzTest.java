@@ -11,13 +11,13 @@ import org.parasift.train.io.TextDecoder;
 class CharsetFuzzTest {
     @FuzzTest
     void decode(byte[] bytes) {
-        TextDecoder lenient = new TextDecoder(true, true);
+        TextDecoder lenient = TextDecoder.replacing();
         String replaced = lenient.decodeFile(bytes, Optional.empty());
         if (replaced.indexOf('\0') >= 0) {
             throw new AssertionError("NUL in a text");
         }
         try {
-            String text = new TextDecoder(true, false).decodeFile(bytes, Optional.empty());
+            String text = new TextDecoder(Optional.empty(), false).decodeFile(bytes, Optional.empty());
             if (!text.equals(replaced) || lenient.replaced() > 0) {
                 throw new AssertionError("a text, but " + lenient.replaced() + " replaced");
             }

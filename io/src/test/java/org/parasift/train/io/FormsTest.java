@@ -182,10 +182,9 @@ class FormsTest {
 
     private static byte[] encoded(String text, Random random) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        Charset set = List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, Charsets.WINDOWS_1252)
+        Charset set = List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
                 .get(random.nextInt(3));
-        boolean mark =
-                set.equals(StandardCharsets.UTF_16LE) || (set.equals(StandardCharsets.UTF_8) && random.nextBoolean());
+        boolean mark = !set.equals(StandardCharsets.UTF_8) || random.nextBoolean();
         bytes.writeBytes(((mark ? "\uFEFF" : "") + text).getBytes(set));
         return bytes.toByteArray();
     }

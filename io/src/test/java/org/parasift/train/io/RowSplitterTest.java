@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
@@ -106,7 +107,7 @@ class RowSplitterTest {
         byte[] bytes = "a,\"\"\"b\"\" \0\"\n".getBytes(StandardCharsets.UTF_8);
         RowSplitter splitter = new RowSplitter(',');
         splitter.split(bytes, 0, bytes.length, true, Quotes.STRICT);
-        assertThatThrownBy(() -> splitter.cell(bytes, 1, new TextDecoder(false, false), 100))
+        assertThatThrownBy(() -> splitter.cell(bytes, 1, new TextDecoder(Optional.empty(), false), 100))
                 .hasMessageContaining("NUL at byte 109");
     }
 
@@ -118,7 +119,7 @@ class RowSplitterTest {
 
     private static List<String> values(RowSplitter row, byte[] bytes) {
         return IntStream.range(0, row.count())
-                .mapToObj(i -> row.cell(bytes, i, new TextDecoder(false, true), 0))
+                .mapToObj(i -> row.cell(bytes, i, TextDecoder.replacing(), 0))
                 .toList();
     }
 

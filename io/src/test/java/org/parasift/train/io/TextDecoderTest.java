@@ -10,20 +10,29 @@ class TextDecoderTest {
     private static final byte[] WESTERN = "Z\u00FCrich, \u201Ccaf\u00E9\u201D".getBytes(Charsets.WINDOWS_1252);
 
     @Test
-    void westernTextIsRecognised() {
-        TextDecoder strict = new TextDecoder(true, false);
-        assertThat(strict.decodeFile(WESTERN, Optional.empty())).isEqualTo("Z\u00FCrich, \u201Ccaf\u00E9\u201D");
-        assertThat(strict.guessed()).isTrue();
+    void anotherCharsetIsReadOnlyIfItIsNamed() {
+        TextDecoder strict = new TextDecoder(Optional.empty(), false);
+        assertThatThrownBy(() -> strict.decodeFile(WESTERN, Optional.empty()))
+                .hasMessageContainingAll("byte 0xFC at offset 1", "--encoding windows-1252");
+        assertThat(strict.decodeFile(WESTERN, Optional.of(Charsets.WINDOWS_1252)))
+                .isEqualTo("Z\u00FCrich, \u201Ccaf\u00E9\u201D");
+    }
+
+    @Test
+    void noOptionIsSuggestedThatAByteOrderMarkOverrides() {
+        byte[] marked = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF, 'a', (byte) 0xFC};
+        assertThatThrownBy(() -> new TextDecoder(Optional.empty(), false).decodeFile(marked, Optional.empty()))
+                .hasMessage("byte 0xFC at offset 4 (expected UTF-8)");
     }
 
     @Test
     void nulIsNoTextInAnyCharacterSet() {
         byte[] bytes = WESTERN.clone();
         bytes[7] = 0;
-        assertThatThrownBy(() -> new TextDecoder(true, false).decodeFile(bytes, Optional.empty()))
+        assertThatThrownBy(() -> new TextDecoder(Optional.empty(), false).decodeFile(bytes, Optional.empty()))
                 .isInstanceOf(MalformedDataException.class)
                 .hasMessageContaining("byte 0xFC at offset 1");
-        TextDecoder lenient = new TextDecoder(true, true);
+        TextDecoder lenient = TextDecoder.replacing();
         assertThat(lenient.decodeFile(bytes, Optional.empty()))
                 .startsWith("Z\uFFFDrich,\uFFFD")
                 .doesNotContain("\0");

@@ -26,7 +26,7 @@ import org.parasift.train.io.Notices;
  * @param examples all rows by article and paragraph, including those that are not scored
  * @param hashes the SHA-256 hash of each input, by file name
  * @param replaced the number of malformed byte sequences that were replaced
- * @param notices skipped rows, merged label spellings and guessed charsets
+ * @param notices skipped rows and merged label spellings
  */
 public record Corpus(
         String name,

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
  * Options for reading labelled data.
  *
  * @param columns the column or field names
- * @param encoding the charset, or empty to detect it
+ * @param encoding the charset, or empty for UTF-8 or that of a byte order mark
  * @param lenient whether to replace malformed bytes and skip malformed records
  * @param strict whether to reject rows without a text or label instead of skipping them
  * @param json whether the file is JSON, or empty to detect the format

@@ -2,9 +2,11 @@ package org.parasift.train.corpus;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.parasift.train.io.EncodedInput;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Suggestion;
@@ -49,7 +51,7 @@ public final class Utf8 {
     /** Decodes bytes; {@code name} identifies them in messages. */
     public static Decoded decode(byte[] bytes, String name, boolean lenient) {
         int start = EncodedInput.begins(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
-        TextDecoder decoder = new TextDecoder(false, lenient);
+        TextDecoder decoder = new TextDecoder(Optional.of(StandardCharsets.UTF_8), lenient);
         try {
             return new Decoded(decoder.decode(bytes, start, bytes.length, start), decoder.replaced());
         } catch (MalformedDataException e) {

@@ -48,7 +48,6 @@ class CorpusFormsTest {
         }
         return Stream.of(
                 Arguments.of("UTF-16", ("\uFEFF" + csv).getBytes(StandardCharsets.UTF_16LE)),
-                Arguments.of("windows-1252", csv.getBytes(StandardCharsets.ISO_8859_1)),
                 Arguments.of("gzip", packed.toByteArray()),
                 Arguments.of("JSON lines", jsonl.getBytes(StandardCharsets.UTF_8)),
                 Arguments.of(

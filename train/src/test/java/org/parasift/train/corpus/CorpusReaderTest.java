@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.text.Article;
+import org.parasift.train.io.TextDecoder;
 
 class CorpusReaderTest {
     static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
@@ -299,7 +300,7 @@ class CorpusReaderTest {
         Files.write(file, "label,text\na,caf\u0081\nb,ok\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> CorpusReader.read(file, CsvColumns.USUAL, false))
                 .isInstanceOf(InputException.class)
-                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; see --encoding)");
+                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; " + TextDecoder.ADVICE + ")");
         Corpus corpus = CorpusReader.read(file, CsvColumns.USUAL, true);
         assertThat(corpus.replaced()).isEqualTo(1);
         assertThat(corpus.examples().get(0).text()).isEqualTo("caf\uFFFD");

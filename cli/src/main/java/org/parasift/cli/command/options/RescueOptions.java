@@ -15,6 +15,7 @@ import org.parasift.io.internal.write.Rescue;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.IoMessages;
+import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TextDecoder;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -64,13 +65,16 @@ public final class RescueOptions {
         return new Rescue(ids, List.copyOf(phrases));
     }
 
-    /** Reads a list file in any charset that can be detected, with or without a byte order mark. */
+    /** Reads a list file in UTF-8, or in the charset of its byte order mark. */
     public static List<String> lines(Path file) throws IOException {
         try {
-            return new TextDecoder(true, false)
+            return new TextDecoder(Optional.empty(), false)
                     .decodeFile(Files.readAllBytes(file), Optional.empty())
                     .lines()
                     .toList();
+        } catch (MalformedDataException e) {
+            String problem = String.valueOf(e.getMessage()).replace(TextDecoder.ADVICE, "save the file as UTF-8");
+            throw InputException.in(file.toString(), new MalformedDataException(e.line(), problem));
         } catch (IOException e) {
             throw new IOException(IoMessages.of(file.toString(), e), e);
         }

@@ -13,6 +13,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
+import org.parasift.train.io.TextDecoder;
 
 /**
  * What the Python package asks {@code clean} to do with one JSON record.
@@ -84,7 +85,13 @@ public record ClientRequest(
 
     private static String decode(byte[] page, String id) {
         try {
-            return MarkupSource.decode(page, Optional.empty()).text();
+            MarkupSource source = MarkupSource.decode(page, Optional.empty());
+            if (source.problem().isPresent()) {
+                String problem = String.valueOf(source.problem().get().getMessage());
+                throw new MalformedDataException(
+                        0, problem.replace(TextDecoder.ADVICE, "pass a str, such as page.decode('windows-1252')"));
+            }
+            return source.text();
         } catch (MalformedDataException e) {
             throw InputException.in(id, e);
         }

@@ -1,9 +1,7 @@
 package org.parasift.cli.internal.columns;
 
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.cli.output.Console;
@@ -15,7 +13,6 @@ import org.parasift.io.internal.columns.SharedChoice;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.columns.TrainingColumns;
-import org.parasift.train.io.Charsets;
 import org.parasift.train.io.Field;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -23,17 +20,12 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class CommandColumns {
     private final ColumnRequest request;
 
-    /** Whether the model's training data was read as windows-1252, and the command names no charset. */
-    private final boolean western;
-
     /** Combines the {@code requested} columns with those in a manifest, which is empty if there is no model. */
     public CommandColumns(Map<String, String> manifest, CommandSpec command, Map<Field, String> requested) {
         Set<Field> given = requested.keySet().stream()
                 .filter(field -> isGiven(command, optionName(field)))
                 .collect(Collectors.toSet());
         this.request = new ColumnRequest(requested, given, TrainingColumns.in(manifest));
-        this.western = Charsets.WINDOWS_1252.name().equals(manifest.get(TrainingColumns.ENCODING))
-                && !isGiven(command, "--encoding");
     }
 
     /** Requests the columns of unlabelled input. */
@@ -45,7 +37,6 @@ public final class CommandColumns {
     CommandColumns(ReadOptions options) {
         Set<Field> given = options.text().equals(Field.TEXT.usual()) ? Set.of() : Set.of(Field.TEXT);
         this.request = new ColumnRequest(ColumnRequest.columnsOf(options), given, Map.of());
-        this.western = false;
     }
 
     private static boolean isGiven(CommandSpec command, String option) {
@@ -56,16 +47,6 @@ public final class CommandColumns {
     /** Returns whether a table may begin with a record instead of a header. */
     boolean isNumbered() {
         return request.isNumbered();
-    }
-
-    /** Returns and reports the charset of the training run if all files seem to have it. Only one can be recognized. */
-    Optional<Charset> encoding(List<TableSource> files, Console console) {
-        if (!western || files.isEmpty() || !files.stream().allMatch(TableSource::seemsWestern)) {
-            return Optional.empty();
-        }
-        console.complain(files.get(0).name()
-                + ": not UTF-8, read as windows-1252 like the model's training data (see --encoding)");
-        return Optional.of(Charsets.WINDOWS_1252);
     }
 
     /** Returns and reports the columns to read instead of the requested ones. They apply to all files. */

@@ -55,13 +55,10 @@ public final class InputColumns implements ColumnSelector {
 
     private Choice choose(List<TableSource> tables) {
         SharedChoice choice = columns.select(tables, console);
-        ReadOptions options = choice.applyTo(requested);
-        return new Choice(
-                choice,
-                columns.encoding(tables, console).map(options::withEncoding).orElse(options));
+        return new Choice(choice, choice.applyTo(requested));
     }
 
-    /** Returns the requested options with the columns and the charset of the files. */
+    /** Returns the requested options with the columns of the files. */
     public ReadOptions forFiles() {
         return files.options();
     }

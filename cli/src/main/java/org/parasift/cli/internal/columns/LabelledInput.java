@@ -90,9 +90,6 @@ public final class LabelledInput {
         }
         CommandColumns columns = new CommandColumns(manifest, command, requested);
         plan = plan.with(columns.select(List.of(source), console).changes());
-        plan = columns.encoding(List.of(source), console)
-                .map(plan::withEncoding)
-                .orElse(plan);
         if (rest.isPresent()) {
             try (InputStream in = new SequenceInputStream(source.bytes().open(), rest.get())) {
                 return parser.parse(in, source.name(), plan.options());

@@ -67,7 +67,7 @@ class PressExportTest {
     void aTableOfMixedFormatsIsRestoredAsOneTable() throws IOException {
         Path before = Files.writeString(root.resolve("a.txt"), "\uFEFFThe envoys met in Geneva.\nSign up now.\n");
         Path after =
-                Files.write(root.resolve("b.txt"), "Les délégués sont partis.\n".getBytes(StandardCharsets.ISO_8859_1));
+                Files.write(root.resolve("b.txt"), "Les délégués sont partis.\n".getBytes(StandardCharsets.UTF_16));
         Path rows = Files.writeString(root.resolve("c.csv"), "text,id\nThe envoys left.,c1\n");
         Path table = root.resolve("clean.csv");
         Path log = root.resolve("removed.jsonl");

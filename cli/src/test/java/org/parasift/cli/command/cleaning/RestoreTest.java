@@ -86,19 +86,20 @@ class RestoreTest {
     @ValueSource(strings = {"windows-1252", "UTF-16LE", "UTF-16BE"})
     void textsInOtherCharacterSetsComeBackInThem(String encoding) throws IOException {
         String mark = encoding.startsWith("UTF") ? "\uFEFF" : "";
+        String option = "--encoding=" + (mark.isEmpty() ? encoding : "utf-8");
         String text = mark + PROSE + " “Göteborg” is calm.\r\n\r\n" + SPAM + "\r\n";
         Path file = Files.write(folder.resolve("a.txt"), text.getBytes(Charset.forName(encoding)));
         Path removed = folder.resolve("removed.jsonl");
         Path restored = folder.resolve("again.txt");
         for (String to : new String[] {"text", "jsonl"}) {
-            Run clean = Run.linear(root, "", "clean", file, "--to", to, "--removed", removed);
+            Run clean = Run.linear(root, "", "clean", file, "--to", to, "--removed", removed, option);
             assertThat(clean.out()).contains("Göteborg").doesNotContain("Walmart");
             assertThat(Run.in(root, clean.out(), "restore", "-", "--removed", removed, "-o", restored)
                             .code())
                     .isZero();
             assertThat(restored).hasSameBinaryContentAs(file);
         }
-        Run.linear(root, "", "clean", file, "--out-dir", folder.resolve("clean"), "--removed", removed);
+        Run.linear(root, "", "clean", file, "--out-dir", folder.resolve("clean"), "--removed", removed, option);
         Run.in(root, "", "restore", folder.resolve("clean"), "--removed", removed, "--out-dir", folder.resolve("out"));
         assertThat(folder.resolve("out/a.txt")).hasSameBinaryContentAs(file);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,9 +47,9 @@ class TableOutputTest {
                 continue; // no record carries the charset
             }
             Path in = Files.writeString(root.resolve("in.csv"), lines(table), Charset.forName(charset));
-            assertThat(roundTrip(in, "out.csv")).isEqualTo(lines(expected));
-            roundTrip(in, "out.tsv");
-            roundTrip(in, "out.jsonl");
+            assertThat(roundTrip(in, "out.csv", option(charset))).isEqualTo(lines(expected));
+            roundTrip(in, "out.tsv", option(charset));
+            roundTrip(in, "out.jsonl", option(charset));
         }
     }
 
@@ -136,7 +137,10 @@ class TableOutputTest {
     void jsonIsRestoredInItsCharset(String charset) throws IOException {
         String json = lines("[{'text': 'Talks in the café'},~/ {broken/ {'text': 'Advert'}]~/")
                 .replace('\'', '"');
-        roundTrip(Files.writeString(root.resolve("in.json"), json, Charset.forName(charset)), "out.jsonl");
+        roundTrip(
+                Files.writeString(root.resolve("in.json"), json, Charset.forName(charset)),
+                "out.jsonl",
+                option(charset));
     }
 
     @Test
@@ -235,8 +239,13 @@ class TableOutputTest {
         assertThat(report).content().contains("Read 200 articles");
     }
 
-    private String roundTrip(Path in, String name) throws IOException {
-        Run cleaned = clean(in, name);
+    /** Names a charset that has no byte order mark. */
+    private static String[] option(String charset) {
+        return charset.startsWith("windows") ? new String[] {"--encoding=" + charset} : new String[0];
+    }
+
+    private String roundTrip(Path in, String name, String... options) throws IOException {
+        Run cleaned = clean(in, name, options);
         Run restored = Run.in(
                 root, "", "restore", root.resolve(name), "--removed", root.resolve("log"), "-o", root.resolve("again"));
         assertThat(restored.code()).as(cleaned.err() + restored.err()).isZero();
@@ -244,10 +253,8 @@ class TableOutputTest {
         return Files.readString(root.resolve(name));
     }
 
-    private Run clean(Path in, String name) {
-        return Run.in(
-                root,
-                "",
+    private Run clean(Path in, String name, String... options) {
+        Stream<Object> words = Stream.of(
                 "clean",
                 in,
                 "--keep=talks",
@@ -256,6 +263,7 @@ class TableOutputTest {
                 root.resolve(name),
                 "--removed",
                 root.resolve("log"));
+        return Run.in(root, "", Stream.concat(words, Stream.of(options)).toArray());
     }
 
     private Path json(String text) throws IOException {

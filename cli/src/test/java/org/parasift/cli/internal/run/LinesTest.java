@@ -92,7 +92,7 @@ class LinesTest {
     void aGivenCharacterSetIsNotGuessed() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("west.txt"), "Follow us\nA café in Paris\n", StandardCharsets.ISO_8859_1);
-        assertThat(labels(file).err()).contains("read as windows-1252");
+        assertThat(labels(file).err()).contains("west.txt:2", "--encoding windows-1252");
         for (String to : List.of("labels", "jsonl")) {
             Run given = Run.linear(root, "", "classify", file, "--from", "lines", "--to", to, "--encoding", "utf-8");
             assertThat(given.code()).isEqualTo(1);

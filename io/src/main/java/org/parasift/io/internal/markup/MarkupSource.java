@@ -1,6 +1,9 @@
 package org.parasift.io.internal.markup;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Objects;
@@ -15,14 +18,15 @@ import org.parasift.train.io.TextDecoder;
 /**
  * The decoded text of a page or XML file. The charset comes from the byte order mark, the user, the server or the page's own
  * declaration, in that order. The last two are ignored if the bytes are UTF-8, because scrapers convert pages without updating them.
- * The fallback is UTF-8, or windows-1252 if the bytes look like it.
+ * The default is UTF-8.
  *
  * <p>Decoding throws {@link MalformedDataException} if the bytes need a charset that the runtime lacks.
  *
  * @param text the text without a byte order mark
  * @param replaced the number of malformed sequences replaced with U+FFFD
+ * @param problem the first malformed byte, if the text was read as UTF-8 but is something else
  */
-public record MarkupSource(String text, long replaced) {
+public record MarkupSource(String text, long replaced, Optional<MalformedDataException> problem) {
     /**
      * Matches a meta element or XML declaration with a charset, skipping comments and scripts. An unclosed construct extends to the
      * end of the page, so no part is searched twice.
@@ -40,6 +44,11 @@ public record MarkupSource(String text, long replaced) {
      * sequences than valid ones.
      */
     private static final int VALID_PER_MALFORMED = 10;
+
+    /** Creates a text that was read in its own charset. */
+    public MarkupSource(String text, long replaced) {
+        this(text, replaced, Optional.empty());
+    }
 
     /** Decodes bytes; {@code named} is the charset given by the user. */
     public static MarkupSource decode(byte[] bytes, Optional<Charset> named) {
@@ -65,12 +74,20 @@ public record MarkupSource(String text, long replaced) {
                         .filter(claimed -> claimed.equals(StandardCharsets.UTF_8) || !isUtf8(bytes)))
                 .orElse(StandardCharsets.UTF_8);
         if (set.equals(StandardCharsets.UTF_8)) {
-            TextDecoder decoder = new TextDecoder(true, true);
+            TextDecoder decoder = TextDecoder.replacing();
             String text = decoder.decode(bytes, mark, bytes.length, mark);
-            return new MarkupSource(text, decoder.replaced());
+            boolean fits = decoder.replaced() == 0 || marked.or(() -> named).isPresent() || isUtf8(bytes);
+            return new MarkupSource(text, decoder.replaced(), fits ? Optional.empty() : problem(bytes));
         }
-        String text = new String(bytes, mark, bytes.length - mark, set);
+        String text = new String(bytes, mark, bytes.length - mark, Charsets.withControls(set));
         return new MarkupSource(text, text.chars().filter(c -> c == '\uFFFD').count());
+    }
+
+    /** Finds the first byte that is not UTF-8. NUL and a last character that is cut off are no sign of another charset. */
+    private static Optional<MalformedDataException> problem(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CoderResult result = StandardCharsets.UTF_8.newDecoder().decode(in, CharBuffer.allocate(bytes.length), false);
+        return result.isError() ? Optional.of(TextDecoder.unknownCharset(bytes, in.position())) : Optional.empty();
     }
 
     /** Looks up a charset. One that the runtime lacks is not needed for bytes that are UTF-8 or plain ASCII. */
@@ -100,7 +117,7 @@ public record MarkupSource(String text, long replaced) {
 
     /** Returns whether there are non-ASCII characters and nearly all are valid UTF-8. A page may be cut off or have stray bytes. */
     private static boolean isUtf8(byte[] bytes) {
-        TextDecoder decoder = new TextDecoder(false, true);
+        TextDecoder decoder = TextDecoder.replacing();
         String text = decoder.decode(bytes, 0, bytes.length, 0);
         long valid = text.codePoints().filter(c -> c > 0x7F).count() - decoder.replaced();
         return valid > VALID_PER_MALFORMED * decoder.replaced();

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Entities;
+import org.parasift.train.io.MalformedDataException;
 
 /**
  * The body of an MHTML page or email message: its inline parts in order, with HTML preferred among alternatives.
@@ -118,7 +119,9 @@ public record MimeMessage(boolean isPage, MarkupSource source, String error) {
                 .map(part -> page ? asHtml(part) : part.source.text())
                 .collect(Collectors.joining(page ? "<br>" : "\n\n"));
         long replaced = parts.stream().mapToLong(part -> part.source.replaced()).sum();
-        return new MimeMessage(page, new MarkupSource(text, replaced));
+        Optional<MalformedDataException> problem =
+                parts.stream().flatMap(part -> part.source.problem().stream()).findFirst();
+        return new MimeMessage(page, new MarkupSource(text, replaced, problem));
     }
 
     private static String asHtml(MimePart part) {

@@ -113,7 +113,8 @@ final class MimePart {
         }
         if (type.equals("text/plain") && header("format").equalsIgnoreCase("flowed")) {
             boolean deleteSpace = header("delsp").equalsIgnoreCase("yes");
-            source = new MarkupSource(FlowedText.unwrap(source.text(), deleteSpace), source.replaced());
+            source = new MarkupSource(
+                    FlowedText.unwrap(source.text(), deleteSpace), source.replaced(), source.problem());
         }
     }
 

@@ -48,18 +48,14 @@ public abstract class DocumentReader implements Closeable {
     }
 
     /**
-     * Decodes bytes in the charset that {@link TextDecoder} detects, and removes any byte order mark.
+     * Decodes bytes as a {@link TextDecoder} does, and removes any byte order mark.
      *
      * @param where the location for messages
      * @throws InvalidInputException if the bytes are not text, unless the options are lenient
      */
     String decode(byte[] bytes, String where) {
         try {
-            String text = decoder.decodeFile(bytes, options.encoding());
-            if (decoder.guessed()) {
-                notices.add(TextDecoder.GUESSED, where);
-            }
-            return text;
+            return decoder.decodeFile(bytes, options.encoding());
         } catch (MalformedDataException e) {
             throw InvalidInputException.in(where, e);
         }
@@ -70,12 +66,20 @@ public abstract class DocumentReader implements Closeable {
         return text(MarkupSource.decode(bytes, options.encoding()));
     }
 
-    /** Decodes the body of a response; {@code served} is the name of the charset in its header, if any. */
+    /**
+     * Decodes the body of a response; {@code served} is the name of the charset in its header, if any. A crawl mixes charsets,
+     * so the one that the user gave applies only to a response that cannot be read otherwise.
+     */
     String response(byte[] bytes, String served) {
-        return text(MarkupSource.decode(bytes, Optional.empty(), served));
+        MarkupSource source = MarkupSource.decode(bytes, Optional.empty(), served);
+        return text(source.problem().isEmpty() ? source : MarkupSource.decode(bytes, options.encoding(), served));
     }
 
-    private String text(MarkupSource source) {
+    /** Returns a decoded text. Throws {@link MalformedDataException} if its charset is unknown, unless the options are lenient. */
+    String text(MarkupSource source) {
+        if (source.problem().isPresent() && !options.lenient()) {
+            throw source.problem().get();
+        }
         replaced += source.replaced();
         return source.text();
     }

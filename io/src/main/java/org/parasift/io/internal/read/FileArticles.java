@@ -136,14 +136,23 @@ final class FileArticles extends DocumentReader {
         }
         for (MimeMessage message : messages) {
             String id = id(documents.size(), documents.size() + 1);
-            replaced += message.source().replaced();
-            if (!message.error().isEmpty()) {
-                documents.add(new Document.Failed(id, InputFiles.shown(name) + ": " + message.error()));
-            } else if (message.isPage()) {
-                addPage(id, message.source().text());
-            } else {
-                add(id, message.source().text(), origin(format));
+            try {
+                addMessage(id, message);
+            } catch (MalformedDataException e) {
+                documents.add(new Document.Failed(id, InputFiles.shown(name) + ": " + e.getMessage()));
             }
+        }
+    }
+
+    private void addMessage(String id, MimeMessage message) {
+        if (!message.error().isEmpty()) {
+            throw new MalformedDataException(0, message.error());
+        }
+        String text = text(message.source());
+        if (message.isPage()) {
+            addPage(id, text);
+        } else {
+            add(id, text, origin(format));
         }
     }
 
@@ -236,7 +245,7 @@ final class FileArticles extends DocumentReader {
     private String encoding(byte[] bytes, String text) {
         return Stream.concat(
                         options.encoding().stream(),
-                        Stream.of("windows-1252", "UTF-16LE", "UTF-16BE", "UTF-16", "x-UTF-16LE-BOM")
+                        Stream.of("UTF-16LE", "UTF-16BE", "UTF-16", "x-UTF-16LE-BOM")
                                 .map(Charset::forName))
                 .filter(set -> set.canEncode() && Arrays.equals(text.getBytes(set), bytes))
                 .findFirst()

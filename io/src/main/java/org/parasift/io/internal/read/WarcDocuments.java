@@ -187,7 +187,7 @@ final class WarcDocuments extends DocumentReader {
         }
         boolean known = Charsets.ofLabel(charset).isPresent()
                 || Charsets.whyUnavailable(charset).isPresent();
-        String text = known ? response(content, charset) : decode(content, where);
+        String text = known || options.encoding().isPresent() ? response(content, charset) : decode(content, where);
         return Optional.of(Document.of(id, text, options.whole(), where, origin(Format.WARC)));
     }
 }

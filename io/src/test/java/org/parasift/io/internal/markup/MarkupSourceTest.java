@@ -20,7 +20,6 @@ class MarkupSourceTest {
                 "UTF-8 => <meta charset=utf-16><p>Göteborg</p>",
                 "UTF-8 => <meta charset=iso-8859-1><p>Göteborg</p>",
                 "UTF-8 => <!-- <meta charset=koi8-r> --><script>'<meta charset=koi8-r>'</script><p>Göteborg</p>",
-                "windows-1252 => <p>“Göteborg” and “Malmö” are cities.</p>",
                 "windows-1252 => <meta charset='iso-8859-1'><p>“Göteborg”</p>",
                 "windows-1251 => <meta http-equiv=Content-Type content='text/html;"
                         + " charset=windows-1251'><p>Министры</p>",
@@ -74,6 +73,15 @@ class MarkupSourceTest {
         byte[] bytes = (page + "。").getBytes(StandardCharsets.UTF_8);
         assertThat(MarkupSource.decode(Arrays.copyOf(bytes, bytes.length - 1), Optional.empty()))
                 .isEqualTo(new MarkupSource(page + "\uFFFD", 1));
+    }
+
+    @Test
+    void aPageThatIsNotUtf8MustSayWhatItIs() {
+        byte[] bytes = "<p>\nGöteborg</p>".getBytes(Charset.forName("windows-1252"));
+        assertThat(MarkupSource.decode(bytes, Optional.empty()).problem())
+                .hasValueSatisfying(problem -> assertThat(problem.line()).isEqualTo(2));
+        byte[] cutOff = Arrays.copyOf("<p>Gö".getBytes(StandardCharsets.UTF_8), 5);
+        assertThat(MarkupSource.decode(cutOff, Optional.empty()).problem()).isEmpty();
     }
 
     @Test
