@@ -53,6 +53,9 @@ public final class InputOptions extends ArticleOptions {
     /** Whether the output format can pass a row without text through. */
     public boolean emptyRows;
 
+    /** Whether the same holds for a line without text. */
+    public boolean blankLines;
+
     private boolean onePerRecord;
     private boolean inContext;
     private boolean interactive;
@@ -148,6 +151,7 @@ public final class InputOptions extends ArticleOptions {
     private ReadOptions complete(ReadOptions selected) {
         ReadOptions options = selected.withLargestRatio(Math.max(1, largestRatio))
                 .withEmptyRows(emptyRows)
+                .withBlankLines(blankLines)
                 .withMarkdown(markdown)
                 .withOutputs(outputs);
         if (!onePerRecord) {

@@ -1,22 +1,48 @@
 package org.parasift.cli.command.tokenizing;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.write.DetailedRecords;
 import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.TableLines;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Token;
+import org.parasift.token.TokenCursor;
+import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.io.JsonWriter;
 
 /** Tokenizes records and formats their tokens. Immutable. */
 final class TokenRecords {
+    /** The most chars of text whose output is held in memory. JSON is up to 100 times as long as its text. */
+    private static final int LONGEST_HELD = 1 << 16;
+
+    /** Holds the place of the tokens in a formatted record. JSON never contains this character unescaped. */
+    private static final String TOKENS = "\0";
+
+    /** Matches a label of fastText, which must keep its case and punctuation. */
+    private static final Pattern LABEL = Pattern.compile("(?<![^\\s,])__label__[^\\s,]++");
+
+    private static final ThreadLocal<TokenCursor> CURSORS = ThreadLocal.withInitial(Tokenizer.standard()::cursor);
+
+    /** Receives output piece by piece. */
+    @FunctionalInterface
+    interface Output<E extends Exception> {
+        void write(String piece) throws E;
+    }
+
+    @FunctionalInterface
+    private interface TokenAction<E extends Exception> {
+        void accept(Token token) throws E;
+    }
+
     private final OutputFormat format;
     private final TableLines table;
 
@@ -31,16 +57,27 @@ final class TokenRecords {
         return isTable ? row("id", "paragraph", "start", "end", "kind", "token", "text") : "";
     }
 
-    /** Formats a record's tokens, or its failure. */
-    String of(Document document) {
-        if (!(document instanceof Document.Text text)) {
-            return failure((Document.Failed) document);
+    /** Formats a record, unless it is so long that it should be {@linkplain #write written} in pieces. */
+    Optional<String> formatIfShort(Document document) {
+        if (document instanceof Document.Text text && text.article().text().length() > LONGEST_HELD) {
+            return Optional.empty();
         }
-        return switch (format) {
-            case TEXT -> lines(text.article());
-            case CSV, TSV -> rows(text);
-            case JSONL, JSON -> json(text);
-        };
+        StringBuilder record = new StringBuilder();
+        write(document, record::append);
+        return Optional.of(record.toString());
+    }
+
+    /** Writes a record's tokens, or its failure. An element of a JSON array has no line feed. */
+    <E extends Exception> void write(Document document, Output<E> out) throws E {
+        if (!(document instanceof Document.Text text)) {
+            out.write(failure((Document.Failed) document));
+            return;
+        }
+        switch (format) {
+            case TEXT -> writeLines(text, out);
+            case CSV, TSV -> writeRows(text, out);
+            case JSONL, JSON -> writeJson(text, out);
+        }
     }
 
     /** The empty line keeps plain output aligned with an input that has one text per line. */
@@ -48,70 +85,117 @@ final class TokenRecords {
         return switch (format) {
             case TEXT -> "\n";
             case CSV, TSV -> row(failed.id(), "", "", "", PredictionRecords.ERROR, "", failed.reason());
-            case JSONL, JSON -> JsonRecords.failed(failed.id(), failed.reason());
+            case JSONL -> JsonRecords.failed(failed.id(), failed.reason());
+            case JSON -> JsonRecords.failed(failed.id(), failed.reason()).stripTrailing();
         };
     }
 
-    private static String lines(Article article) {
-        StringJoiner lines = new StringJoiner("\n", "", "\n");
-        for (Paragraph paragraph : article.paragraphs()) {
-            StringJoiner line = new StringJoiner(" ");
-            for (Token token : tokens(article, paragraph)) {
-                line.add(token.text().strip()); // a zero-width joiner attaches an emoji to the space before it
-            }
-            lines.add(line.toString());
+    private static <E extends Exception> void writeLines(Document.Text record, Output<E> out) throws E {
+        Delimiter lines = new Delimiter("\n");
+        for (Paragraph paragraph : paragraphs(record)) {
+            out.write(lines.next());
+            Delimiter spaces = new Delimiter(" ");
+            // A zero-width joiner attaches an emoji to the space before it.
+            tokenize(
+                    record,
+                    paragraph,
+                    token -> out.write(spaces.next() + token.text().strip()));
         }
-        return lines.toString();
+        out.write("\n");
     }
 
-    private String rows(Document.Text record) {
+    private <E extends Exception> void writeRows(Document.Text record, Output<E> out) throws E {
+        for (Paragraph paragraph : paragraphs(record)) {
+            tokenize(
+                    record,
+                    paragraph,
+                    token -> out.write(row(
+                            record.id(),
+                            paragraph.index(),
+                            token.start(),
+                            token.end(),
+                            token.kind(),
+                            token.text(),
+                            written(record, token))));
+        }
+    }
+
+    private <E extends Exception> void writeJson(Document.Text record, Output<E> out) throws E {
+        JsonWriter ours = DetailedRecords.withExtracted(JsonRecords.ok(record), record);
+        String line = JsonRecords.done(record, Optional.empty(), ours.putJson("tokens", "[" + TOKENS + "]"));
+        int place = line.lastIndexOf(TOKENS);
+        out.write(line.substring(0, place));
+        Delimiter commas = new Delimiter(", ");
+        for (Paragraph paragraph : paragraphs(record)) {
+            tokenize(
+                    record,
+                    paragraph,
+                    token -> out.write(commas.next()
+                            + new JsonWriter()
+                                    .put("paragraph", paragraph.index())
+                                    .put("start", token.start())
+                                    .put("end", token.end())
+                                    .put("kind", token.kind().name())
+                                    .put("token", token.text())
+                                    .put("text", written(record, token))));
+        }
+        out.write(line.substring(place + 1, line.length() - (format == OutputFormat.JSON ? 1 : 0)));
+    }
+
+    /** The reader's paragraph of a line leaves out fastText's labels, which only a model must not see. */
+    private static List<Paragraph> paragraphs(Document.Text record) {
         Article article = record.article();
-        StringBuilder rows = new StringBuilder();
-        for (Paragraph paragraph : article.paragraphs()) {
-            for (Token token : tokens(article, paragraph)) {
-                table.append(
-                        rows,
-                        record.id(),
-                        paragraph.index(),
-                        token.start(),
-                        token.end(),
-                        token.kind(),
-                        token.text(),
-                        article.text().substring(token.start(), token.end()));
-            }
-        }
-        return rows.toString();
+        return record.origin().format() == Format.LINES && !article.text().isEmpty()
+                ? List.of(new Paragraph(0, 0, 0, article.text().length()))
+                : article.paragraphs();
     }
 
-    private static String json(Document.Text record) {
-        Article article = record.article();
-        List<JsonWriter> objects = new ArrayList<>();
-        for (Paragraph paragraph : article.paragraphs()) {
-            for (Token token : tokens(article, paragraph)) {
-                objects.add(new JsonWriter()
-                        .put("paragraph", paragraph.index())
-                        .put("start", token.start())
-                        .put("end", token.end())
-                        .put("kind", token.kind().name())
-                        .put("token", token.text())
-                        .put("text", article.text().substring(token.start(), token.end())));
-            }
+    /** Passes on a paragraph's tokens, with offsets into the article's text. */
+    private static <E extends Exception> void tokenize(Document.Text record, Paragraph paragraph, TokenAction<E> action)
+            throws E {
+        String text = record.article().text();
+        int start = paragraph.start();
+        Matcher label = LABEL.matcher(text).region(start, paragraph.end());
+        while (label.find()) {
+            tokenize(text, start, label.start(), action);
+            action.accept(new Token(
+                    label.start(), label.end(), TokenKind.WORD, Tokenizer.hash(label.group()), label.group()));
+            start = label.end();
         }
-        return JsonRecords.done(record, Optional.empty(), JsonRecords.ok(record).put("tokens", objects));
+        tokenize(text, start, paragraph.end(), action);
     }
 
-    /** Returns a paragraph's tokens, with offsets into the article's text. */
-    private static List<Token> tokens(Article article, Paragraph paragraph) {
-        int shift = paragraph.start();
-        return Tokenizer.standard().tokenize(article.text().substring(shift, paragraph.end())).stream()
-                .map(token ->
-                        new Token(token.start() + shift, token.end() + shift, token.kind(), token.hash(), token.text()))
-                .toList();
+    private static <E extends Exception> void tokenize(String text, int start, int end, TokenAction<E> action)
+            throws E {
+        TokenCursor cursor = CURSORS.get().over(text, start, end);
+        while (cursor.next()) {
+            action.accept(new Token(cursor.start(), cursor.end(), cursor.kind(), cursor.hash(), cursor.text()));
+        }
+    }
+
+    private static String written(Document.Text record, Token token) {
+        return record.article().text().substring(token.start(), token.end());
     }
 
     private String row(Object... values) {
         StringBuilder row = new StringBuilder();
         table.append(row, values);
         return row.toString();
+    }
+
+    /** Gives nothing before the first item, and a delimiter before every other. */
+    private static final class Delimiter {
+        private final String delimiter;
+        private boolean started;
+
+        Delimiter(String delimiter) {
+            this.delimiter = delimiter;
+        }
+
+        String next() {
+            String next = started ? delimiter : "";
+            started = true;
+            return next;
+        }
     }
 }

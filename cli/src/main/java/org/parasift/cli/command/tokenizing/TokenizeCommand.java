@@ -22,14 +22,14 @@ import picocli.CommandLine.Option;
         header = "Shows how a text is split into tokens.",
         description =
                 "Writes one line per paragraph, with its tokens in lower case and separated by spaces. Tokens follow"
-                        + " the word boundaries of Unicode (UAX #29); punctuation is left out.",
+                        + " the word boundaries of Unicode (UAX #29); punctuation is left out, and fastText's labels stay as they are.",
         footer = """
 
                 CSV and TSV output have one row per token: id, paragraph, start, end, kind, token, text. token is \
                 normalized and in lower case, and text is as written. start and end are UTF-16 offsets into the \
                 record's text, with end exclusive. JSONL output has one line per record: the input fields, plus \
-                'parasift' with id, status and tokens. An unreadable record gets an empty line, the kind ERROR or the \
-                status error.
+                'parasift' with id, status and tokens, and with extracted if no field has the text, as for HTML. An \
+                unreadable record gets an empty line, the kind ERROR or the status error.
 
                 Examples:
                   parasift tokenize article.txt
@@ -62,6 +62,7 @@ public final class TokenizeCommand extends BaseCommand {
         check(!resume || output.toFile(), "--resume requires -o FILE");
         to = output.format(to, List.of(OutputFormat.values()));
         input.emptyRows = true;
+        input.blankLines = true;
         input.selectColumns(spec, console);
         output.write(List.of(), resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);
     }
@@ -77,7 +78,14 @@ public final class TokenizeCommand extends BaseCommand {
             out.write(records.header());
         }
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
-        exitCode = run.run(records::of, (document, record) -> out.write(array.next(record)));
+        exitCode = run.run(records::formatIfShort, (document, formatted) -> {
+            out.write(array.separator());
+            if (formatted.isPresent()) {
+                out.write(formatted.get());
+            } else {
+                records.write(document, out::write);
+            }
+        });
         out.write(array.end());
         out.flush();
         run.sum();

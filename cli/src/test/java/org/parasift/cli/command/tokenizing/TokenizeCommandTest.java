@@ -2,6 +2,7 @@ package org.parasift.cli.command.tokenizing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +94,33 @@ class TokenizeCommandTest {
     @Test
     void aRowWithoutTextGetsAnEmptyLine() {
         assertThat(tokenize("id,text\n1,One\n2,\n3,Three\n", "-")).isEqualTo("one\n\nthree\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lines", "text"})
+    void labelsOfFastTextStayAsTheyAre(String from) {
+        assertThat(tokenize("__label__Sci-Tech New chips! __label__EU\n__label__2,Up\n", "-", "--from", from))
+                .isEqualTo("__label__Sci-Tech new chips __label__EU\n__label__2 up\n");
+    }
+
+    @Test
+    void jsonHasTheTextThatItsOffsetsReferTo() {
+        assertThat(tokenize("{\"text\": \"<p><b>Hi</b></p>\"}\n", "-", "--to", "jsonl"))
+                .contains("\"extracted\": \"Hi", "\"start\": 0, \"end\": 2");
+    }
+
+    @Test
+    void aLongTextIsOneElementOfAnArray() throws IOException {
+        String input = "{\"text\": \"One\"}\n{\"text\": \"" + "Two words ".repeat(7000) + "\"}\n{\"text\": \"Four\"}\n";
+        assertThat(new ObjectMapper().readTree(tokenize(input, "-", "--to", "json")))
+                .extracting(record -> record.at("/parasift/tokens").size())
+                .containsExactly(1, 14_000, 1);
+    }
+
+    @Test
+    void everyLineGetsALine() {
+        assertThat(tokenize("One.\n\n \n__label__a\nFive\n", "-", "--from", "lines"))
+                .isEqualTo("one\n\n\n__label__a\nfive\n");
     }
 
     @Test

@@ -20,9 +20,12 @@ public final class LabelledLines {
         return ParagraphSplitter.trim(FastTextLine.textOf(line));
     }
 
-    /** Returns the article of a line that has text. If a label interrupts the text, the paragraph is the whole line. */
+    /** Returns the article of a line. If a label interrupts the text, the paragraph is the whole line. */
     static Article article(String id, String line) {
         String text = text(line);
+        if (text.isEmpty()) {
+            return new Article(id, line, List.of());
+        }
         int start = line.indexOf(text);
         // The text may also occur in the name of a label: __label__sport sport
         while (start >= 0 && isInLabel(line, start)) {

@@ -59,6 +59,18 @@ public final class LineCursor {
 
     /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large, not text, or blank apart from labels. */
     public String text() {
+        String text = trimmed();
+        if (text.isEmpty()) {
+            throw new InvalidInputException(batch.name(), line, "a blank line", "a text");
+        }
+        if (LabelledLines.text(text).isEmpty()) {
+            throw new InvalidInputException(batch.name(), line, "a line of only fastText labels", "a text");
+        }
+        return text;
+    }
+
+    /** Like {@link #text}, but accepts a line that is blank apart from labels. */
+    String trimmed() {
         if (end - start > batch.largest()) {
             String found = "a record of more than " + batch.largest() + " bytes";
             throw new InvalidInputException(batch.name(), line, found, "less; see --largest-record");
@@ -73,13 +85,6 @@ public final class LineCursor {
                 throw InvalidInputException.in(batch.name() + ":" + line, e);
             }
         }
-        String text = ParagraphSplitter.trim(decoded);
-        if (text.isEmpty()) {
-            throw new InvalidInputException(batch.name(), line, "a blank line", "a text");
-        }
-        if (LabelledLines.text(text).isEmpty()) {
-            throw new InvalidInputException(batch.name(), line, "a line of only fastText labels", "a text");
-        }
-        return text;
+        return ParagraphSplitter.trim(decoded);
     }
 }

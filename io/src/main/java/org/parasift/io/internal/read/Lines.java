@@ -13,7 +13,7 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Notices;
 
-/** Reads each line as an article of one paragraph; see {@link LabelledLines}. A blank or malformed line becomes a failed record. */
+/** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record, and by default so does a blank one. */
 final class Lines extends DocumentReader {
     private final LineBatches batches;
     private @Nullable LineCursor cursor;
@@ -39,7 +39,7 @@ final class Lines extends DocumentReader {
         String id = InputFiles.id(name) + ":" + cursor.line();
         byte[] source = batches.source(cursor.bytes(), cursor.line() == 1);
         try {
-            String text = cursor.text();
+            String text = options.blankLines() ? cursor.trimmed() : cursor.text();
             return new Document.Text(id, LabelledLines.article(id, text), origin(text, source));
         } catch (InvalidInputException e) {
             return new Document.Failed(

@@ -59,7 +59,11 @@ public record DetailedRecords(String dropLabel) {
     }
 
     private static JsonWriter start(Document.Text document, CleanedArticle result) {
-        JsonWriter ours = JsonRecords.withArticleResult(PredictionRecords.start(document), result);
+        return withExtracted(JsonRecords.withArticleResult(PredictionRecords.start(document), result), document);
+    }
+
+    /** Adds the text to which offsets refer, unless it is the record's text field. */
+    public static JsonWriter withExtracted(JsonWriter ours, Document.Text document) {
         String text = document.article().text();
         return hasField(document, text) ? ours : ours.put("extracted", text);
     }

@@ -21,10 +21,14 @@ public final class JsonArray {
         if (!enabled || lines.isEmpty()) {
             return lines;
         }
-        String elements = lines.substring(0, lines.length() - 1).replace("\n", ",\n");
+        return separator() + lines.substring(0, lines.length() - 1).replace("\n", ",\n");
+    }
+
+    /** Returns what precedes the next element, for a caller that writes the element itself, without a line feed. */
+    public String separator() {
         String separator = started ? ",\n" : "[\n";
         started = true;
-        return separator + elements;
+        return enabled ? separator : "";
     }
 
     /** Returns the output after the last line. */
