@@ -107,7 +107,7 @@ class TerminalSummaryTest {
         Path model = root.resolve("many.psm");
         Path table = Files.writeString(root.resolve("many.csv"), rows);
         redirected("train", table, "--recipe=words", "-o", model);
-        Files.writeString(table, rows + "label9,about topic8\n");
+        Files.writeString(table, rows.toString().replace("number", "no.") + "label9,about topic8\n");
         assertThat(summary("evaluate", table, "-m", model)).contains("\nlabel9 ", "and 4 labels with at least this F1");
         assertThat(summary("inspect", model)).contains(" and 6 others\n");
     }

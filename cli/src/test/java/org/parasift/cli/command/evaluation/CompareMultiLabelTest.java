@@ -32,7 +32,7 @@ class CompareMultiLabelTest {
 
         assertThat(Run.in(root, rows("wet", "dry", "a"), "compare", swapped, right, "-")
                         .out())
-                .contains("Undecided: B was trained on");
+                .contains("Undecided: A was trained on standard input; B was trained on");
         assertThat(Run.in(root, "", "compare", "built-in", right, "-").err()).contains("compare it with another one");
     }
 

@@ -25,14 +25,14 @@ class WorstMistakesTest {
 
     @Test
     void theMostConfidentMistakesAreListedWithTheirLines() throws IOException {
-        String rows = "sport,The striker scored twice in the cup final\n"
+        String rows = "sport,The striker scored twice in a cup final\n"
                 + "science,A match\n".repeat(6)
-                + "business,\"The striker scored twice\nin the cup final\"\n";
+                + "business,\"The striker scored twice\nin a cup final\"\n";
 
         assertThat(evaluate("sections.csv", rows, "--seed=1"))
                 .containsPattern(
                         "The worst mistakes \\(5 of 7\\).*\n.*test.csv:9: is business, predicted sport \\(0.9\\d+\\)\n"
-                                + "    'The striker scored twice in the cup final'\n.*test.csv:3: is science")
+                                + "    'The striker scored twice in a cup final'\n.*test.csv:3: is science")
                 .doesNotContain("test.csv:2:", "test.csv:8:");
     }
 
