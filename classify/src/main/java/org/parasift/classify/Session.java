@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.html.HtmlStrings;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.settings.LabelNames;
 import org.parasift.classify.internal.unit.ArticleSettings;
@@ -10,6 +9,7 @@ import org.parasift.text.Article;
 
 /**
  * Classifies paragraphs with reusable buffers, for one thread. Open a text or an article, then classify its paragraphs.
+ * Unlike {@link ParagraphClassifier#classifyText(String)}, it reads tags as words, and scores a blank text like one without words.
  * Results are valid until the next call. Only a news model allocates: for an article, and for a text if it was fine-tuned.
  */
 public final class Session {
@@ -38,17 +38,16 @@ public final class Session {
     }
 
     /**
-     * Opens a text as an article of one paragraph. HTML is converted to its visible text, as in training.
+     * Opens a text as an article of one paragraph.
      *
      * @param text the text, which may be blank
-     * @throws IllegalArgumentException if the text is HTML and {@code parasift-io} is absent
      */
     public void open(String text) {
-        analyzer.analyze(HtmlStrings.text(text), settings);
+        analyzer.analyze(text, settings);
     }
 
     /**
-     * Opens a range of characters as an article of one paragraph. Any tags in it are ordinary text.
+     * Opens a range of characters as an article of one paragraph.
      *
      * @param text the characters
      * @param from the start, inclusive

@@ -27,9 +27,6 @@ class HtmlWithoutParserTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> classifier.classifyText(html))
                 .withMessageContaining("ArticleIO.fromHtml");
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> classifier.session().open(html))
-                .withMessageContaining("ArticleIO.fromHtml");
 
         assertThat(cleaner.clean(ParagraphSplitter.split("", html)).text()).isEqualTo(html);
         assertThat(classifier.classifyText(ParagraphSplitter.split("", html)).label())

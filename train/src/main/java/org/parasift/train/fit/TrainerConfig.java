@@ -1,14 +1,11 @@
 package org.parasift.train.fit;
 
-import com.oracle.labs.mlrg.olcut.config.Config;
 import com.oracle.labs.mlrg.olcut.config.ConfigurationData;
 import com.oracle.labs.mlrg.olcut.config.ConfigurationManager;
-import com.oracle.labs.mlrg.olcut.config.PropertySheet;
 import com.oracle.labs.mlrg.olcut.config.json.JsonConfigFactory;
 import com.oracle.labs.mlrg.olcut.config.property.ListProperty;
 import com.oracle.labs.mlrg.olcut.config.property.Property;
 import com.oracle.labs.mlrg.olcut.config.property.SimpleProperty;
-import java.lang.reflect.Field;
 import java.net.MalformedURLException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +27,7 @@ import org.tribuo.classification.Label;
 import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
 import org.tribuo.classification.liblinear.LinearClassificationType;
 import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
+import org.tribuo.provenance.TrainerProvenance;
 
 /**
  * A Tribuo classification trainer described by an OLCUT configuration file in XML or JSON. The trainer is the component
@@ -179,21 +177,21 @@ public final class TrainerConfig {
         }
     }
 
-    /** Resets the invocation counts of a trainer and of those that it wraps. An ensemble has no method for its members'. */
+    /** Resets the invocation counts of a trainer and of an ensemble's members, which only its configuration exposes. */
     private static void reset(Trainer<?> trainer) {
+        resetOwnCount(trainer);
+        if (trainer.getProvenance().getConfiguredParameters().values().stream()
+                .anyMatch(TrainerProvenance.class::isInstance)) {
+            try (ConfigurationManager manager = new ConfigurationManager()) {
+                manager.importConfigurable(trainer, DEFAULT_NAME);
+                manager.lookupAll(Trainer.class).forEach(TrainerConfig::resetOwnCount);
+            }
+        }
+    }
+
+    private static void resetOwnCount(Trainer<?> trainer) {
         if (trainer.getInvocationCount() != 0) {
             trainer.setInvocationCount(0);
-        }
-        for (Field field : PropertySheet.getAllFields(trainer.getClass())) {
-            try {
-                if (field.isAnnotationPresent(Config.class)
-                        && field.trySetAccessible()
-                        && field.get(trainer) instanceof Trainer<?> inner) {
-                    reset(inner);
-                }
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException(field + " was made accessible", e);
-            }
         }
     }
 

@@ -13,8 +13,10 @@ import org.tribuo.Dataset;
 import org.tribuo.MutableDataset;
 import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
+import org.tribuo.classification.dtree.CARTClassificationTrainer;
 import org.tribuo.classification.ensemble.AdaBoostTrainer;
 import org.tribuo.classification.ensemble.FullyWeightedVotingCombiner;
+import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
 import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
 import org.tribuo.ensemble.BaggingTrainer;
 
@@ -27,6 +29,9 @@ class ReusedTrainerTest {
     static Stream<Trainer<Label>> ensembles() {
         return Stream.of(
                 bagged(new LogisticRegressionTrainer()),
+                bagged(new CARTClassificationTrainer(3, 0.5f, 1)),
+                bagged(new SolverTrainer()),
+                bagged(new LibLinearClassificationTrainer()),
                 bagged(bagged(new LogisticRegressionTrainer())),
                 bagged(new AdaBoostTrainer(new LogisticRegressionTrainer(), 3)));
     }

@@ -1,4 +1,4 @@
-package org.parasift.train.internal.names;
+package org.parasift.train.tribuo.internal.names;
 
 import java.util.ArrayList;
 import java.util.List;
