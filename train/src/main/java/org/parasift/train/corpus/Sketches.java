@@ -1,6 +1,7 @@
 package org.parasift.train.corpus;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.parasift.text.Article;
 
 /**
@@ -28,6 +30,8 @@ public final class Sketches {
     /** A sketch that reaches beyond this quarter of the hash range has fewer than about 64 shingles. */
     private static final int SNIPPET = 1 << 30;
 
+    private static final Pattern QUOTING = Pattern.compile("[^!-~]|://");
+
     private final SortedMap<String, int[]> sketches;
 
     private Sketches(SortedMap<String, int[]> sketches) {
@@ -37,8 +41,13 @@ public final class Sketches {
     /** Sketches articles, which must have distinct IDs. */
     public static Sketches of(List<Article> articles) {
         TreeMap<String, int[]> sketches = new TreeMap<>();
-        articles.forEach(article -> sketches.put(article.id(), sketch(article)));
+        articles.forEach(article -> sketches.put(storedId(article.id()), sketch(article)));
         return new Sketches(sketches);
+    }
+
+    /** Hashes an ID that may quote its article: a headline or a URL. */
+    private static String storedId(String id) {
+        return QUOTING.matcher(id).find() ? Hashes.sha256(id.getBytes(StandardCharsets.UTF_8)) : id;
     }
 
     /** Returns the IDs of the given articles that are near-duplicates of a sketched one, in order. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 
@@ -62,6 +63,18 @@ class SketchesTest {
         for (Article seed : seeds) {
             assertThat(Sketches.of(List.of(seed)).copies(seeds)).containsExactly(seed.id());
         }
+    }
+
+    @Test
+    void headlinesAndUrlsAreNotStoredAsIds() {
+        List<Article> articles = Stream.of("a-17", "Ottoline leaves town", "https://news.example/ottoline-leaves")
+                .map(id -> Article.of(id, List.of("The talks resumed.")))
+                .toList();
+
+        assertThat(Sketches.of(articles).toString())
+                .hasLineCount(3)
+                .contains("a-17 ")
+                .doesNotContainIgnoringCase("ottoline");
     }
 
     @Test
