@@ -13,12 +13,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.write.TableLines;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -103,6 +106,11 @@ public final class LabelFile {
 
     /** Saves the rows of the given articles atomically. */
     public void put(Collection<List<Example>> articles) throws IOException {
+        put(articles, Set.of());
+    }
+
+    /** Saves articles, and writes the {@code copied} cells of another table as they are, even if they are formulas. */
+    public void put(Collection<List<Example>> articles, Set<String> copied) throws IOException {
         if (!state().equals(state)) {
             throw new IOException(
                     path + ": another program has changed it; restart parasift label to load the changes");
@@ -120,7 +128,9 @@ public final class LabelFile {
         StringBuilder text = new StringBuilder();
         boolean tabs = Format.of(path.toString()).equals(Optional.of(Format.TSV));
         TableLines lines = new TableLines(tabs ? '\t' : ',');
-        table.forEach(row -> lines.append(text, used.stream().map(row::get).toArray()));
+        UnaryOperator<String> cell = value -> copied.contains(value) ? value : FormulaEscape.escape(value);
+        table.forEach(row ->
+                lines.appendCells(text, used.stream().map(row::get).map(cell).toList()));
         AtomicFile.writeToDisk(path, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
         state = state();
         rows.putAll(next);

@@ -1,12 +1,18 @@
 package org.parasift.cli.command.labelling;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -14,6 +20,10 @@ import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.label.LabelFile;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ScoreTable;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
@@ -39,6 +49,8 @@ import picocli.CommandLine.Parameters;
                   parasift agree anna.csv ben.csv
                   parasift agree anna.csv ben.csv -o both.csv""")
 public final class AgreeCommand extends BaseCommand {
+    private static final Set<Format> TABLES = Set.of(Format.CSV, Format.TSV);
+
     @Parameters(index = "0", paramLabel = "A", description = DataOptions.DATA)
     private @Nullable Path a;
 
@@ -118,8 +130,29 @@ public final class AgreeCommand extends BaseCommand {
         }
         Map<String, List<Example>> merged = Example.byArticle(first.examples());
         Example.byArticle(second.examples()).forEach((id, rows) -> merged.merge(id, rows, AgreeCommand::both));
-        file.put(merged.values());
+        file.put(merged.values(), unescapedFormulas());
         console.out().write("\nwrote     " + to + ": " + Figures.count(merged.size(), "article") + "\n");
+    }
+
+    /** Returns the cells of the input tables that look like formulas and are not escaped. Copying does not change them. */
+    private Set<String> unescapedFormulas() throws IOException {
+        List<String> files = Stream.of(Objects.requireNonNull(a), Objects.requireNonNull(b))
+                .filter(Files::isRegularFile)
+                .map(Path::toString)
+                .filter(name -> Format.of(name).filter(TABLES::contains).isPresent())
+                .toList();
+        Set<String> cells = new HashSet<>();
+        try (Documents documents = Documents.open(files, columns.readOptions(), InputStream.nullInputStream())) {
+            while (documents.hasNext()) {
+                if (documents.next() instanceof Document.Text text) {
+                    text.origin().rows().stream()
+                            .flatMap(row -> row.written().stream())
+                            .filter(FormulaEscape::isFormula)
+                            .forEach(cells::add);
+                }
+            }
+        }
+        return cells;
     }
 
     /** Merges two sets of labels for the same article. */

@@ -72,6 +72,20 @@ class LabelCommandsTest {
     }
 
     @Test
+    void mergingCopiesTheCellsOfTablesAndEscapesOtherFormulas() throws IOException {
+        String rows = "a,0,on-topic,,yes,,=Talks end\na,1,spam,,yes,,'@follow us\n";
+        Path json = Files.writeString(
+                root.resolve("ben.jsonl"),
+                "{\"article\":\"b\",\"paragraph\":0,\"label\":\"spam\",\"text\":\"=Sign up here\"}\n");
+        Path both = root.resolve("both.csv");
+        Run.in(root, "", "agree", file("anna.csv", rows), json, "-o", both).succeeded();
+        assertThat(both).hasContent(HEADER + rows + "b,0,spam,,yes,,'=Sign up here\n");
+        Path noTable = root.resolve("json.csv");
+        Run.in(root, "", "agree", json, json, "-o", noTable).succeeded();
+        assertThat(noTable).hasContent(HEADER + "b,0,spam,,yes,,'=Sign up here\n");
+    }
+
+    @Test
     void conflictingKindsAreListedAndCleared() throws IOException {
         Path anna = file("anna.csv", "a,0,spam,promo,yes,,Sign up\na,1,on-topic,,yes,,Talks\n");
         Path ben = file("ben.csv", "a,0,spam,teaser,yes,,Sign up\na,1,on-topic,,yes,,Talks\n");
