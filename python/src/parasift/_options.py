@@ -51,6 +51,7 @@ class Options(TypedDict, total=False):
 _FILES = ("model", "markup_model", "vectors", "templates", "encoder")
 _SWITCHES = (
     "any_topic",
+    "anyway",
     "keep_other_languages",
     "body_only",
     "text_only",
@@ -70,7 +71,9 @@ def arguments(options: Options) -> tuple[str, ...]:
             raise TypeError(f"unknown option {name!r} (expected one of {known})")
     if not isinstance(templates := options.get("templates"), str | os.PathLike | Templates | None):
         raise TypeError(f"templates is a {type(templates).__name__} (expected a path or the result of learn_templates)")
-    return ("clean", "-", "--from=jsonl", "--to=jsonl", f"--request-field={REQUEST_FIELD}", *flags(options))
+    # Each request is a whole article, even if it has the title or URL of another.
+    requests = ("--from=jsonl", "--article-column=", f"--request-field={REQUEST_FIELD}")
+    return ("clean", "-", *requests, "--to=jsonl", *flags(options))
 
 
 def flags(options: Mapping[str, object]) -> list[str]:

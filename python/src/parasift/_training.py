@@ -17,6 +17,7 @@ from ._templates import Templates
 
 _PROGRESS = re.compile(r"^(?: *\d+ %|start  ).*\n", re.MULTILINE)
 _FILES = re.compile(r"^(?:wrote|use it) .*\n(?: {10}.*\n)*", re.MULTILINE)
+_WHOLE_TEXTS = "--article-column="  # texts with the same title or URL are still separate articles
 _WARNING = re.compile(r"^parasift: (.*)", re.MULTILINE)
 _SKIPPED = re.compile(r"^parasift: (.*\bskipped)\b", re.MULTILINE)
 
@@ -107,7 +108,7 @@ def learn_templates(
         corpus, table = Path(folder, "articles.jsonl"), Path(folder, "templates.csv")
         with corpus.open("wb") as file:
             file.writelines(_articles(texts, _columns.aligned(sites, texts), html))
-        output = _run(["templates", str(corpus), "--lenient", f"--output={table}", *flags(options)])
+        output = _run(["templates", str(corpus), _WHOLE_TEXTS, "--lenient", f"--output={table}", *flags(options)])
         templates = Templates(table.read_bytes())
     for message in _WARNING.findall(output.stderr):
         expected = "HTML converted to text" in message or (sites is None and "without a site" in message)
@@ -161,7 +162,7 @@ def train_topic(
     names = ["on-topic" if on_topic in row else "off-topic" for row in targets.rows]
     path = Path(output).expanduser().absolute()
     options = {"output": path, "topic": topic, "recall": recall, "model": model, "vectors": vectors, "seed": seed}
-    result = _run(["train-topic", "-", "--from=jsonl", *flags(options)], _examples(texts, names, titles))
+    result = _run(["train-topic", "-", "--from=jsonl", _WHOLE_TEXTS, *flags(options)], _examples(texts, names, titles))
     result.warn_about_skipped_texts()
     return TrainedTopic(path, result.summary.replace(" (-, label on-topic)", ""))
 

@@ -20,6 +20,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnSelector;
+import org.parasift.io.internal.columns.ColumnsByValue;
 import org.parasift.io.internal.columns.TextCheck;
 import org.parasift.io.internal.read.DocumentReader;
 import org.parasift.io.internal.read.DocumentReaders;
@@ -36,8 +37,8 @@ import org.parasift.train.io.TextDecoder;
 /**
  * Iterates over the records of files, folders and standard input, in the order given. Folders are read recursively,
  * sorted by path. Files are opened lazily, so the input may be larger than memory. A record or file that cannot be read
- * is returned as a {@link Document.Failed}, and reading continues. Columns are selected by name; {@link #notices} warns if the
- * text column holds ids, numbers or nothing. Not thread-safe.
+ * is returned as a {@link Document.Failed}, and reading continues. Columns are chosen by their names and values, and rows
+ * that name their article are joined, as on the command line; {@link #notices} explains the choice. Not thread-safe.
  */
 public final class Documents implements Iterator<Document>, Closeable {
     /** The file name that means standard input. */
@@ -54,7 +55,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     private long replaced;
     private Optional<TableRow.Header> header = Optional.empty();
     private final Notices notices;
-    private ColumnSelector columns = ColumnSelector.BY_NAME;
+    private ColumnSelector columns;
     private TextCheck texts = new TextCheck();
     private String charsetAdvice = TextDecoder.ADVICE;
 
@@ -71,7 +72,13 @@ public final class Documents implements Iterator<Document>, Closeable {
         InputStream open(String name) throws IOException;
     }
 
-    private Documents(List<FolderFiles.Entry> sources, ReadOptions options, Opener files, Notices notices) {
+    private Documents(
+            List<FolderFiles.Entry> sources,
+            ReadOptions options,
+            Opener files,
+            List<String> localNames,
+            Notices notices) {
+        this.columns = new ColumnsByValue(localNames, notices);
         this.notices = notices;
         this.share =
                 new ReadProgress(sources.stream().map(FolderFiles.Entry::name).toList());
@@ -116,7 +123,7 @@ public final class Documents implements Iterator<Document>, Closeable {
                 sources.add(new FolderFiles.Entry(name, ""));
             }
         }
-        return new Documents(sources, options, files, notices);
+        return new Documents(sources, options, files, names, notices);
     }
 
     /**
@@ -132,7 +139,7 @@ public final class Documents implements Iterator<Document>, Closeable {
         List<FolderFiles.Entry> sources = names.stream()
                 .map(name -> new FolderFiles.Entry(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
                 .toList();
-        return new Documents(sources, options, files, new Notices());
+        return new Documents(sources, options, files, List.of(), new Notices());
     }
 
     /**

@@ -83,8 +83,62 @@ class SameRecordsTest {
                     .map(id -> id + "/" + articles.get(id))
                     .toList();
             table.add(0, List.of("article", "paragraph", pick(TEXT_NAMES)));
-            check(seed, table, ReadOptions.DEFAULT.withJoined(true), expected);
+            check(seed, table, ReadOptions.DEFAULT, expected);
         }
+    }
+
+    @Test
+    void rowsWithoutNumbersAreJoinedInEveryFormat() throws IOException {
+        List<List<String>> table = List.of(
+                List.of("doc_id", "text"),
+                List.of("d1", "Talks resume"),
+                List.of("d1", "The envoys met on Monday."),
+                List.of("d2", "Talks end"));
+        for (Map.Entry<String, byte[]> file : unsplitFiles(table).entrySet()) {
+            try (Documents documents = open(file, ReadOptions.DEFAULT)) {
+                assertThat(describe(documents))
+                        .as(file.getKey())
+                        .containsExactly("d1/[Talks resume, The envoys met on Monday.]", "d2/[Talks end]");
+            }
+        }
+    }
+
+    @Test
+    void aTextColumnOfIdsIsReplacedUnlessItIsNamed(@TempDir Path folder) throws IOException {
+        List<List<String>> table =
+                List.of(List.of("id", "text", "story"), List.of("a", "1001", "The envoys met again."));
+        for (Map.Entry<String, byte[]> file : unsplitFiles(table).entrySet()) {
+            Path path = Files.write(folder.resolve(file.getKey()), file.getValue());
+            try (Documents stream = open(file, ReadOptions.DEFAULT);
+                    Documents stored = ArticleIO.open(path);
+                    Documents named = ArticleIO.open(path, ReadOptions.DEFAULT.withText("text"))) {
+                assertThat(describe(stream)).as(file.getKey()).containsExactly("a/[The envoys met again.]");
+                assertThat(describe(stored)).as(file.getKey()).containsExactly("a/[The envoys met again.]");
+                assertThat(stored.notices().lines()).anyMatch(line -> line.contains("read from 'story'"));
+                assertThat(describe(named)).as(file.getKey()).containsExactly("a/[1001]");
+            }
+        }
+    }
+
+    @Test
+    void theSentencesOfARecordAreNotSkippedRecords() throws IOException {
+        String sentence =
+                "The envoys of both countries met in Geneva on Monday, and agreed to meet again in the spring.";
+        String line = "{\"text\": \"Talks resume\\n" + sentence + "\", \"scores\": [{\"sentence\": \"" + sentence
+                + "\"}], \"replies\": [{\"text\": \"" + sentence.replace("Geneva", "Vienna") + "\"}]}";
+        try (Documents documents =
+                open(Map.entry("in.jsonl", line.getBytes(StandardCharsets.UTF_8)), ReadOptions.DEFAULT)) {
+            assertThat(describe(documents)).hasSize(1);
+            assertThat(documents.notices().skipped()).containsExactly(Map.entry("a text nested in another record", 1L));
+        }
+    }
+
+    private static Map<String, byte[]> unsplitFiles(List<List<String>> table) throws IOException {
+        return Map.of(
+                "in.csv", TableFiles.csv(table),
+                "in.jsonl", TableFiles.jsonLines(table),
+                "in.xlsx", TableFiles.xlsx(List.of(table)),
+                "in.parquet", TableFiles.parquet(table));
     }
 
     @Test
@@ -93,7 +147,7 @@ class SameRecordsTest {
                 List.of("story", "paragraph", "title", "site", "text"),
                 List.of("a", "0", "Talks resume", "example.org", "The envoys met on Monday."),
                 List.of("a", "1", "Talks resume", "example.org", "They will meet again."));
-        ReadOptions options = ReadOptions.DEFAULT.withArticle("story").withJoined(true);
+        ReadOptions options = ReadOptions.DEFAULT.withArticle("story");
         for (Map.Entry<String, byte[]> file : files(table, List.of()).entrySet()) {
             try (Documents documents = open(file, options)) {
                 Document.Text text = (Document.Text) documents.next();
@@ -104,7 +158,7 @@ class SameRecordsTest {
                 assertThat(output.of(text, text.clean(ArticleCleaner.builtIn()), "")
                                 .text())
                         .as(file.getKey())
-                        .contains("\"title\": \"Talks resume\", \"site\": \"example.org\"");
+                        .containsIgnoringWhitespaces("\"title\": \"Talks resume\", \"site\": \"example.org\"");
             }
         }
     }
@@ -115,7 +169,7 @@ class SameRecordsTest {
                 {"article": "a", "paragraph": 0, "text": "The envoys met on Monday."}
                 {"article": "a", "paragraph": 1, "text": "They will meet again.", "note": "x"}
                 """.getBytes(StandardCharsets.UTF_8);
-        try (Documents documents = open(Map.entry("in.jsonl", lines), ReadOptions.DEFAULT.withJoined(true))) {
+        try (Documents documents = open(Map.entry("in.jsonl", lines), ReadOptions.DEFAULT)) {
             Document.Text text = (Document.Text) documents.next();
             CleanedRecords output = new CleanedRecords(OutputFormat.CSV, false);
             output.expect(text);

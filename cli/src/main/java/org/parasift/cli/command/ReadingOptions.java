@@ -82,12 +82,10 @@ public class ReadingOptions implements Serializable {
 
     /** Returns the options for reading articles. */
     public ReadOptions readOptions() {
-        return ReadOptions.DEFAULT
+        return (article == null ? ReadOptions.DEFAULT : ReadOptions.DEFAULT.withArticle(article))
                 .withFormat(from)
                 .withLenient(lenient)
-                .withArticle(article())
                 .withParagraph(paragraph())
-                .withJoined(joined())
                 .withText(text)
                 .withLargestRecord(largestRecord)
                 .withEncoding(encoding().orElse(null));

@@ -25,7 +25,7 @@ public record ReadOptions(
         Optional<Charset> encoding,
         boolean columns,
         long firstLine) {
-    public static final ReadOptions USUAL = from(org.parasift.io.document.ReadOptions.DEFAULT.withJoined(true));
+    public static final ReadOptions USUAL = from(org.parasift.io.document.ReadOptions.DEFAULT);
 
     /** Creates options with the values of {@link #USUAL} for the other components. */
     public ReadOptions(
@@ -62,7 +62,7 @@ public record ReadOptions(
                 options.lenient(),
                 options.article(),
                 options.paragraph(),
-                options.joined(),
+                true,
                 options.text(),
                 options.id(),
                 options.whole(),
@@ -75,12 +75,11 @@ public record ReadOptions(
     }
 
     org.parasift.io.document.ReadOptions toIo() {
-        return org.parasift.io.document.ReadOptions.DEFAULT
+        var defaults = org.parasift.io.document.ReadOptions.DEFAULT;
+        return (article.equals(defaults.article()) ? defaults : defaults.withArticle(article))
                 .withFormat(format.map(Format::toIo).orElse(null))
                 .withLenient(lenient)
-                .withArticle(article)
                 .withParagraph(paragraph)
-                .withJoined(joined)
                 .withText(text)
                 .withId(id)
                 .withWhole(whole)

@@ -32,7 +32,7 @@ class OwnTablesTest {
             a.csv   | Type,Message                 | LABEL,TEXT
             a.csv   | v1,v2,,                      | LABEL,TEXT,,
             a.csv   | Study 3;;␊Nr;Satz;Kode       | ROW;TEXT;LABEL
-            a.csv   | n,when,link,year,quote,frame | ROW,2020-01-0PART,https://a.example/PART,200PART,TEXT,LABEL
+            a.csv   | n,when,link,year,quote,frame | ROW,2020-01-0PART,https://a.example/ROW,200PART,TEXT,LABEL
             a.csv   | review,category,stars        | TEXT,Books,LABEL
             a.csv   | ,0,1                         | ROW,TEXT,LABEL
             a.csv   | ``                           | LABEL,ROW,Mon Apr 06 22:19:0PART PDT 2009,userROW,TEXT
@@ -68,8 +68,8 @@ class OwnTablesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            a.csv   | TITLE,CATEGORY,STORY | TEXT,LABEL,dQPARTxWm
-            a.tsv   | story␉line␉label     | PART␉TEXT␉LABEL
+            a.csv   | TITLE,CATEGORY,STORY | TEXT,LABEL,dQROWxWm
+            a.tsv   | story␉line␉label     | ROW␉TEXT␉LABEL
             a.jsonl | ``                   | {"text": null, "maintext": "TEXT", "label": LABEL}
             """)
     void valuesOutrankNames(String name, String header, String row) throws IOException {
@@ -114,7 +114,7 @@ class OwnTablesTest {
         Run result = Run.in(root, records, "clean", "-", "--from=jsonl", "--any-topic", "--to=text");
 
         assertThat(result.out()).contains(story);
-        assertThat(result.err()).contains("--text-column").doesNotContain("is read from");
+        assertThat(result.err()).doesNotContain("is read from");
     }
 
     @Test

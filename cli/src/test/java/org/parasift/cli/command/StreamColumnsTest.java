@@ -32,7 +32,7 @@ class StreamColumnsTest {
     Path root;
 
     @ParameterizedTest
-    @ValueSource(strings = {"story,headline", "story,sentence", "text,headline"})
+    @ValueSource(strings = {"story,remarks", "story,sentence", "text,story"})
     void aNamedPipeIsReadLikeStandardInput(String header) throws Exception {
         String table = table(header, "ROW," + SENTENCE, 10);
         Run expected = Run.in(root, table, "predict", "-", "--from", "csv").succeeded();
@@ -41,6 +41,48 @@ class StreamColumnsTest {
         assertThat(piped.err().replace(root.resolve("pipe0").toString(), "standard input"))
                 .isEqualTo(expected.err())
                 .containsOnlyOnce("holds numbers");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"text,story", "text,remarks", "story,remarks"})
+    void aPipeGetsTheColumnOfAFile(String header) throws IOException {
+        String table = table(header, "ROW," + SENTENCE, 10);
+        Path file = Files.writeString(root.resolve("in.csv"), table);
+        InputStream slow = new FilterInputStream(new ByteArrayInputStream(table.getBytes(UTF_8))) {
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                return super.read(into, from, Math.min(length, 8));
+            }
+
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
+        Run piped =
+                Run.in(root, slow, "clean", "-", "--from", "csv", "--any-topic").succeeded();
+        assertThat(piped.out()).isEqualTo(table);
+        assertThat(Run.in(root, "", "clean", file, "--any-topic").out()).isEqualTo(table);
+    }
+
+    @Test
+    void aPipeFailsIfLaterRowsContradictItsFirst() {
+        Run run = Run.in(root, table("text,headline", "ROW," + SENTENCE, 10), "predict", "-", "--from", "csv");
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("the texts are in 'headline'", "--text-column");
+    }
+
+    @Test
+    void filesThatNeedDifferentColumnsEachGetTheirOwn() throws IOException {
+        Path first = Files.writeString(root.resolve("a.csv"), table("text,story", "ROW," + SENTENCE, 6));
+        Path second = Files.writeString(root.resolve("b.csv"), table("text,story", SENTENCE + ",ROW", 6));
+        assertThat(Run.in(root, "", "classify", first, second)
+                        .succeeded()
+                        .out()
+                        .lines()
+                        .skip(1))
+                .hasSize(12)
+                .allMatch(line -> line.contains("The minister signed"));
     }
 
     /** Each table is larger than a pipe's buffer and than the examined start. */

@@ -36,8 +36,9 @@ public final class ReadOptions implements Serializable {
         private boolean lenient;
         private String article = "article";
         private String paragraph = "paragraph";
-        private boolean joined;
         private String text = "text";
+        private boolean isTextGiven;
+        private boolean isArticleGiven;
         private String id = "id";
         private boolean whole;
         private long largestRecord = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 32);
@@ -49,7 +50,6 @@ public final class ReadOptions implements Serializable {
         private boolean blankLines;
         private boolean blankRows;
         private boolean rowsInContext;
-        private boolean interactive;
         private boolean markdown;
         private long firstLine = 1;
         private String[] outputs = {};
@@ -103,13 +103,17 @@ public final class ReadOptions implements Serializable {
     }
 
     /**
-     * Returns a copy with the given {@link #article()}.
+     * Returns a copy with the given {@link #article()}, like {@code --article-column}. Without this call, rows that clearly name their article
+     * are joined, and a file in which that is ambiguous fails.
      *
-     * @param article the column name
+     * @param article the column name, or an empty string to read each row as a separate text
      * @return the new options
      */
     public ReadOptions withArticle(String article) {
-        return with(copy -> copy.article = article);
+        return with(copy -> {
+            copy.article = article;
+            copy.isArticleGiven = true;
+        });
     }
 
     /** {@return the name of the column that holds the paragraph number} */
@@ -127,34 +131,40 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.paragraph = paragraph);
     }
 
-    /** {@return whether JSON objects that are paragraphs are grouped into articles} */
-    public boolean joined() {
-        return values.joined;
-    }
-
-    /**
-     * Returns a copy with the given {@link #joined()}.
-     *
-     * @param joined true to enable it
-     * @return the new options
-     */
-    public ReadOptions withJoined(boolean joined) {
-        return with(copy -> copy.joined = joined);
-    }
-
     /** {@return the name of the column or field that holds the text} */
     public String text() {
         return values.text;
     }
 
     /**
-     * Returns a copy with the given {@link #text()}.
+     * Returns a copy with the given {@link #text()}, like {@code --text-column}. Without this call, a column that holds no texts is replaced by one
+     * that does.
      *
      * @param text the column name
      * @return the new options
      */
     public ReadOptions withText(String text) {
-        return with(copy -> copy.text = text);
+        return with(copy -> {
+            copy.text = text;
+            copy.isTextGiven = true;
+        });
+    }
+
+    /**
+     * Checks whether a program has named a column, even by its default name. Not public API.
+     *
+     * @param field the text, the article or the paragraph
+     * @return true if the values cannot overrule the name
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    public boolean isGiven(Field field) {
+        return switch (field) {
+            case TEXT -> values.isTextGiven;
+            case ARTICLE -> values.isArticleGiven;
+            case PARAGRAPH -> !paragraph().equals(Field.PARAGRAPH.usual());
+            default -> false;
+        };
     }
 
     /** {@return the name of the column or field that identifies the record} */
@@ -341,24 +351,6 @@ public final class ReadOptions implements Serializable {
     }
 
     /**
-     * {@return whether the writer of a pipe may wait for the answer to each row} {@link #rowsInContext()} then does not
-     * apply to an uncompressed table or JSON from a pipe that is read with an idle action.
-     */
-    public boolean interactive() {
-        return values.interactive;
-    }
-
-    /**
-     * Returns a copy with the given {@link #interactive()}.
-     *
-     * @param interactive true to enable it
-     * @return the new options
-     */
-    public ReadOptions withInteractive(boolean interactive) {
-        return with(copy -> copy.interactive = interactive);
-    }
-
-    /**
      * Returns the files and subfolders that the listing of a folder leaves out. Not public API.
      *
      * @return their paths, each starting with the folder's name
@@ -416,9 +408,6 @@ public final class ReadOptions implements Serializable {
     public RecordOptions ofRecords(String file, boolean apart) {
         Map<Field, String> fields = new EnumMap<>(
                 Map.of(Field.TEXT, text(), Field.ID, id(), Field.ARTICLE, article(), Field.PARAGRAPH, paragraph()));
-        if (rowsInContext()) {
-            fields.put(Field.SITE, Field.SITE.usual()); // the rows are then grouped like labelled data
-        }
         return new RecordOptions(
                 file,
                 new FieldNames(fields),
@@ -441,12 +430,11 @@ public final class ReadOptions implements Serializable {
     @Override
     public String toString() {
         return "ReadOptions[format=" + format() + ", lenient=" + lenient() + ", article=" + article() + ", paragraph="
-                + paragraph() + ", joined=" + joined() + ", text=" + text() + ", id=" + id() + ", whole=" + whole()
+                + paragraph() + ", text=" + text() + ", id=" + id() + ", whole=" + whole()
                 + ", largestRecord=" + largestRecord() + ", largestRatio=" + largestRatio() + ", wholeRecords="
                 + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
                 + (blankRows() ? ", blankRows" : "")
                 + (rowsInContext() ? ", rowsInContext" : "")
-                + (interactive() ? ", interactive" : "")
                 + (blankLines() ? ", blankLines" : "")
                 + (markdown() ? ", markdown" : "")
                 + (emptyRows() ? ", emptyRows]" : "]");

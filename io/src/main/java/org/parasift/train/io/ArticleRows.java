@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * whenever {@link #isFull} is true. Not thread-safe.
  */
 public final class ArticleRows {
+    /** The paragraph number that a reader gives to a row without one. The row follows the previous one of its article. */
+    static final String NEXT = "(next)";
+
     private static final int OVERHEAD = 200;
 
     /** Matches a number after letters or a sign, but not the end of a hash or decimal. */
@@ -26,9 +29,9 @@ public final class ArticleRows {
 
     private final long most;
     private final long largest;
-    private final boolean inOrder;
     private final Map<String, Rows> articles = new LinkedHashMap<>();
     private long size;
+    private boolean allowsGaps;
     private boolean fromZero;
     private boolean startsAnew;
     private int highest = -1;
@@ -40,12 +43,16 @@ public final class ArticleRows {
      *
      * @param most the number of chars to hold before {@link #isFull} is true
      * @param largest the maximum length of an article in chars
-     * @param inOrder whether rows have no numbers and are in paragraph order
      */
-    public ArticleRows(long most, long largest, boolean inOrder) {
+    public ArticleRows(long most, long largest) {
         this.most = most;
         this.largest = largest;
-        this.inOrder = inOrder;
+    }
+
+    /** Accepts articles that lack some of their paragraphs, as in a sample of rows. */
+    public ArticleRows allowingGaps() {
+        allowsGaps = true;
+        return this;
     }
 
     private record Paragraph(int number, DataRecord row) {}
@@ -95,7 +102,8 @@ public final class ArticleRows {
         last = article;
         Rows rows = articles.computeIfAbsent(article, name -> new Rows(name, row.line()));
         int length = row.text(Field.TEXT).length() + OVERHEAD;
-        int number = inOrder ? rows.paragraphs.size() : number(row.text(Field.PARAGRAPH));
+        String position = row.text(Field.PARAGRAPH);
+        int number = position.equals(NEXT) ? rows.paragraphs.size() : number(position);
         startsAnew |= rows.last < 0 && number >= 0 && number <= highest;
         rows.last = Math.max(rows.last, number);
         highest = Math.max(highest, number);
@@ -162,10 +170,16 @@ public final class ArticleRows {
         boolean goesOn = !startsAnew && following > 0 && count > 0 && rows.paragraphs.get(0).number == following;
         int start = goesOn ? following : fromZero ? 0 : 1;
         for (int i = 0; i < count && rows.wrong == null; i++) {
-            rows.wrong = outOfOrder(rows, i, start);
+            rows.wrong = outOfOrder(rows, i, allowsGaps ? startAfterGaps(rows, i) : start);
         }
         following = rows.last + 1;
         return rows;
+    }
+
+    /** Returns the first number with which a paragraph is in its place, unless it repeats the previous one. */
+    private static int startAfterGaps(Rows rows, int index) {
+        int earliest = index == 0 ? 0 : rows.paragraphs.get(index - 1).number + 1;
+        return Math.max(earliest, rows.paragraphs.get(index).number) - index;
     }
 
     private static @Nullable MalformedDataException outOfOrder(Rows rows, int index, int start) {
@@ -178,7 +192,8 @@ public final class ArticleRows {
         if (paragraph.number < due) {
             String expected = "each paragraph once; first in line "
                     + rows.paragraphs.get(index - 1).row.line();
-            return new MalformedDataException(paragraph.row.line(), found + " a second time", expected);
+            return new MalformedDataException(
+                    paragraph.row.line(), found + " a second time", expected + "; see --paragraph-column");
         }
         String expected = "paragraph " + due + " before it: numbers from " + start + " without gaps";
         return new MalformedDataException(paragraph.row.line(), found, expected + "; see --paragraph-column");

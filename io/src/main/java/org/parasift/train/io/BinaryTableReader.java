@@ -75,6 +75,11 @@ final class BinaryTableReader extends DataReader {
     }
 
     @Override
+    ArticleFields articles() {
+        return table.layout;
+    }
+
+    @Override
     public String place(long line) {
         return table.own.place(line);
     }

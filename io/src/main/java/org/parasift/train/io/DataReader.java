@@ -55,6 +55,23 @@ public abstract class DataReader implements Closeable {
         return this;
     }
 
+    /** Returns whether no complete line of data follows an index of the window, and no more input is ready. */
+    boolean isIdle(int from) {
+        boolean hasData = false;
+        for (int i = from; i < window.end(); i++) {
+            byte next = window.bytes()[i];
+            if (hasData && next == '\n') {
+                return false;
+            }
+            hasData |= " \t\r\n,]}".indexOf(next) < 0;
+        }
+        try {
+            return !window.ended() && window.input().available() == 0;
+        } catch (IOException e) {
+            return false; // the next read reports it
+        }
+    }
+
     /** Returns the charset that reproduces the bytes of the last record. */
     public Charset charset() {
         return window.input().charset();
@@ -107,7 +124,22 @@ public abstract class DataReader implements Closeable {
 
     /** {@return whether the records read so far are paragraphs of articles rather than separate texts} */
     public boolean inArticles() {
-        return articles.inArticles();
+        return articles().inArticles();
+    }
+
+    /** {@return whether no later record can change {@link #inArticles}, or show that it is ambiguous} */
+    public boolean isDecided() {
+        return articles().isDecided();
+    }
+
+    /** {@return whether reading has failed because the records may or may not be paragraphs} */
+    public boolean isAmbiguous() {
+        return articles().isAmbiguous();
+    }
+
+    /** Returns the decision for the table that is being read. */
+    ArticleFields articles() {
+        return articles;
     }
 
     @Override

@@ -25,6 +25,8 @@ record JsonNesting(JsonFields fields) {
 
     private static final Pattern SENTENCE = Pattern.compile("(?s).{19,}[.!?。][\"'”’»)]?\\s*+");
 
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}]+");
+
     /** The titles and descriptions in these members do not belong to articles. */
     private static final Pattern MEDIA =
             Pattern.compile("(?i).*(image|photo|media|video|picture|thumbnail|author|tag|keyword|categor|source).*");
@@ -176,6 +178,27 @@ record JsonNesting(JsonFields fields) {
         if (article) {
             found.add(node);
         }
+    }
+
+    /** Returns whether one of the {@link #others} only repeats a passage of the record's text, as an analysis by sentence does. */
+    boolean isExcerpt(JsonNode other, String text) {
+        List<JsonNode> texts = other.properties().stream()
+                .filter(member -> fields.isTextName(member.getKey()) && length(member.getKey(), member.getValue()) > 0)
+                .map(Map.Entry::getValue)
+                .toList();
+        if (!texts.stream().allMatch(JsonNode::isTextual)) {
+            return false;
+        }
+        return texts.stream().map(value -> value.asText().strip()).allMatch(part -> contains(text, part));
+    }
+
+    /** Tools that split a text often change its whitespace. */
+    private static boolean contains(String text, String part) {
+        return text.contains(part)
+                || WHITESPACE
+                        .matcher(text)
+                        .replaceAll("")
+                        .contains(WHITESPACE.matcher(part).replaceAll(""));
     }
 
     /** Returns the length of a text, which may be in parts or wrapped, as in {@code {"rendered": "…"}}. */

@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -40,7 +41,14 @@ public final class JsonReader extends DataReader {
     /** The names of the members in which wrappers have held records. */
     private final Set<String> arrays = new HashSet<>();
 
+    private final RowSampler sampler;
+
+    /** The row of the record last returned. */
     private Optional<TableRow> row = Optional.empty();
+
+    /** The row of the record last read, if that is part of a table in one object. */
+    private Optional<TableRow> partRow = Optional.empty();
+
     private final Deque<ObjectNode> together = new ArrayDeque<>();
     private boolean mayHoldSeveral = true;
     private boolean isPart;
@@ -59,6 +67,7 @@ public final class JsonReader extends DataReader {
         this.fields = new JsonFields(options.fields(), new UnusedFields(options, notices));
         this.nesting = new JsonNesting(fields);
         this.labelled = options.fields().isWanted(Field.LABEL);
+        this.sampler = new RowSampler(articles, fields.otherNames(), this::readEntry, this::isIdle);
     }
 
     /** Sets whether a text that is null, NaN or an empty array is read as empty instead of failing the record. */
@@ -69,8 +78,28 @@ public final class JsonReader extends DataReader {
 
     @Override
     public @Nullable DataRecord next() throws IOException {
+        DataRecord record = sampler.next();
+        if (record != null) {
+            row = sampler.row()
+                    .or(() -> record.json()
+                            .filter(json -> articles.inArticles())
+                            .map(json -> TableRow.of(json).withSource(rowSource(json))));
+        }
+        return record;
+    }
+
+    private boolean isIdle() {
+        return together.isEmpty() && isIdle(objects.next());
+    }
+
+    private RowSampler.@Nullable Entry readEntry() throws IOException {
+        DataRecord record = read();
+        return record == null ? null : new RowSampler.Entry(record, partRow);
+    }
+
+    private @Nullable DataRecord read() throws IOException {
         while (true) {
-            row = Optional.empty();
+            partRow = Optional.empty();
             isPart = !together.isEmpty();
             JsonSplitter.Piece piece = isPart ? JsonSplitter.Piece.OBJECT : objects.advance(stalled);
             if (piece == JsonSplitter.Piece.END) {
@@ -156,33 +185,31 @@ public final class JsonReader extends DataReader {
     /** Creates the record of an object; {@code original} is its source, including line breaks. */
     private DataRecord record(String line, JsonFields.Found located, String original) {
         reportNested(line, located);
-        JsonFields.Found found = located.text() == null && blankTexts ? fields.blank(located) : located;
+        boolean mayBeBlank = blankTexts || (!labelled && (articles.isPending() || articles.inArticles()));
+        JsonFields.Found found = located.text() == null && mayBeBlank ? fields.blank(located) : located;
         if (found.text() == null) {
             if (labelled && (found.has(Problem.ABSENT) || found.has(Problem.NULL))) {
                 objects.takeBetween();
                 Map<Field, String> values = fields.others(found);
-                articles.see(fields.otherNames(), values, objects.line());
                 return new DataRecord(objects.line(), number(), values, "", Optional.empty(), "");
             }
             return failed(fields.failure(found), found.id());
         }
         tell(Field.TEXT, fields.otherText());
         boolean idElsewhere = found.id() == null && fields.otherNames().containsKey(Field.ID);
-        boolean others = labelled || !hasText || articles.inArticles() || idElsewhere;
+        boolean others = labelled || !articles.isSeparate() || idElsewhere;
         Map<Field, String> values = others ? fields.others(found) : new EnumMap<>(Field.class);
         values.put(Field.TEXT, texts.of(found.text(), objects.line()));
         if (found.id() != null) {
             values.put(Field.ID, found.id());
         }
-        articles.see(fields.otherNames(), values, objects.line());
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
         fields.check(found, values, objects.line());
         Optional<JsonObject> json = isPart ? Optional.empty() : Optional.of(json(line, found, original));
-        if (isPart || articles.inArticles()) {
+        if (isPart) {
             JsonObject object = new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of());
-            row = Optional.of(
-                    TableRow.of(object).withSource(json.map(this::rowSource).orElse("")));
+            partRow = Optional.of(TableRow.of(object));
         }
         return new DataRecord(objects.line(), number(), values, "", json, "");
     }
@@ -268,7 +295,9 @@ public final class JsonReader extends DataReader {
         if (hasBraceOutsideText) {
             JsonNode object = found.object().tree();
             nesting.unread(object, fields.path(object)).forEach(this::reportUnread);
-            nesting.others(object, fields.path(object))
+            String own = Objects.requireNonNullElse(found.text(), "");
+            nesting.others(object, fields.path(object)).stream()
+                    .filter(other -> !nesting.isExcerpt(other, own))
                     .forEach(other -> notices.skip("a text nested in another record", "; see --text-field", where()));
         }
     }

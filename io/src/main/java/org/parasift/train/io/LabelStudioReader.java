@@ -35,6 +35,8 @@ final class LabelStudioReader extends DataReader {
     /** The names of the classification controls seen so far. */
     private final Set<String> controls = new TreeSet<>();
 
+    private final Map<Field, String> names = new EnumMap<>(Field.class);
+    private final RowSampler sampler = new RowSampler(articles, names, this::readEntry, () -> false);
     private boolean hasRegions;
     private long number;
 
@@ -65,6 +67,15 @@ final class LabelStudioReader extends DataReader {
 
     @Override
     public @Nullable DataRecord next() throws IOException {
+        return sampler.next();
+    }
+
+    private RowSampler.@Nullable Entry readEntry() throws IOException {
+        DataRecord record = read();
+        return record == null ? null : new RowSampler.Entry(record, Optional.empty());
+    }
+
+    private @Nullable DataRecord read() throws IOException {
         JsonSplitter.Piece piece = tasks.advance(() -> false);
         tasks.takeBetween();
         if (piece == JsonSplitter.Piece.END) {
@@ -94,7 +105,7 @@ final class LabelStudioReader extends DataReader {
         JsonNode data = task.path("data");
         List<String> keys = JsonRows.names(data);
         Map<Field, String> values = new EnumMap<>(Field.class);
-        Map<Field, String> names = new EnumMap<>(Field.class);
+        names.clear();
         options.fields().find(keys).forEach((field, index) -> {
             JsonNode value = data.path(keys.get(index));
             if (value.isValueNode() && !value.isNull()) {
@@ -102,7 +113,6 @@ final class LabelStudioReader extends DataReader {
             }
             names.put(field, keys.get(index));
         });
-        articles.see(names, values, tasks.line());
         String found = names.getOrDefault(Field.TEXT, "");
         // The field that was annotated outranks a crawler's Markdown.
         boolean markdown =

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
  * @param lenient whether malformed bytes are replaced and counted
  * @param largest the maximum size of a record in bytes
  * @param markup converts HTML to text and returns other strings unchanged
- * @param apart whether records stay separate even if they are paragraphs of an article
+ * @param apart whether records stay separate even if they name their article
  * @param columns whether table rows keep all their columns, as a JSON object
  * @param firstLine the number of the first line, which is greater than 1 for part of a file
  */

@@ -8,14 +8,17 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out the records of a table, first reading ahead if only the data can tell whether rows are paragraphs. */
+/**
+ * Hands out the records of a file once {@link ArticleFields} knows whether they are paragraphs. It also reads ahead whatever is
+ * ready, so that an ambiguous file is refused before its first record.
+ */
 final class RowSampler {
-    private static final int ROWS = 1000;
-    private static final int CHARS = 1 << 20;
+    /** The number of chars that may be held, in all columns. */
+    private static final long HELD = Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 64);
 
     private final ArticleFields articles;
     private final Map<Field, String> names;
-    private final BooleanSupplier stalled;
+    private final BooleanSupplier isIdle;
     private final Deque<Entry> ahead = new ArrayDeque<>();
     private Source source;
     private Optional<TableRow> row = Optional.empty();
@@ -26,28 +29,40 @@ final class RowSampler {
         Entry read() throws IOException;
     }
 
-    record Entry(DataRecord record, Optional<TableRow> row) {}
+    record Entry(DataRecord record, Optional<TableRow> row) {
+        long size() {
+            return row.map(TableRow::size)
+                    .or(() -> record.json().map(json -> (long) json.line().length()))
+                    .orElseGet(() -> (long) record.source().length()
+                            + record.text(Field.TEXT).length());
+        }
+    }
 
-    RowSampler(ArticleFields articles, Map<Field, String> names, Source source, BooleanSupplier stalled) {
-        this.stalled = stalled;
+    /**
+     * Creates a sampler.
+     *
+     * @param names the file's field names, which reading may add to
+     * @param isIdle whether the next record has not arrived yet
+     */
+    RowSampler(ArticleFields articles, Map<Field, String> names, Source source, BooleanSupplier isIdle) {
         this.articles = articles;
-        this.source = source;
         this.names = names;
+        this.source = source;
+        this.isIdle = isIdle;
     }
 
     @Nullable
     DataRecord next() throws IOException {
-        if (!begun && articles.needsSample(names)) {
-            sample();
-        }
-        begun = true;
-        Entry entry = ahead.isEmpty() ? source.read() : ahead.remove();
+        Entry entry = ahead.isEmpty() ? examine(source.read()) : ahead.remove();
         if (entry == null) {
             return null;
         }
+        if (!begun && articles.isSampling()) {
+            begun = true;
+            readAhead(entry.size());
+        }
         row = entry.row;
-        articles.see(names, entry.record.values(), entry.record.line());
-        return entry.record;
+        return articles.withPosition(entry.record);
     }
 
     /** Returns the row of the record last returned. */
@@ -55,23 +70,51 @@ final class RowSampler {
         return row;
     }
 
-    private void sample() {
-        long chars = 0;
-        try {
-            for (Entry entry = source.read(); entry != null; entry = source.read()) {
+    private @Nullable Entry examine(@Nullable Entry entry) {
+        if (entry == null) {
+            articles.end();
+        } else {
+            articles.see(names, entry.record);
+        }
+        return entry;
+    }
+
+    private void readAhead(long held) {
+        long chars = held;
+        while (articles.isPending() || (articles.isSampling() && hasRoom(chars) && mayWait())) {
+            Entry entry = examine(readDeferringErrors());
+            if (entry != null) {
                 ahead.add(entry);
-                chars += entry.row.isPresent()
-                        ? entry.row.get().size()
-                        : entry.record.text(Field.TEXT).length();
-                if (ahead.size() == ROWS || chars > CHARS || stalled.getAsBoolean()) {
-                    break;
-                }
+                chars += entry.size();
             }
+            if (chars > HELD && articles.isPending()) {
+                articles.closeSample();
+            }
+        }
+    }
+
+    /** The end of a file looks like an idle pipe. A client that waits for each answer has sent only one record, though. */
+    private boolean mayWait() {
+        return !isIdle.getAsBoolean() || articles.seemsAmbiguous();
+    }
+
+    private boolean hasRoom(long chars) {
+        return chars <= HELD && ahead.size() < ArticleFields.SAMPLE_ROWS;
+    }
+
+    /** Treats an error as the end of the file, and throws it after the records before it. */
+    private @Nullable Entry readDeferringErrors() {
+        try {
+            Entry entry = source.read();
+            if (entry == null) {
+                source = () -> null;
+            }
+            return entry;
         } catch (IOException | MalformedDataException e) {
             source = () -> {
-                throw e; // after the rows before it
+                throw e;
             };
+            return null;
         }
-        articles.sample(ahead.stream().map(Entry::record).toList());
     }
 }

@@ -74,8 +74,7 @@ public final class TableReader extends DataReader {
         this.columns = header.firstRows()
                 .map(first -> TableColumns.numbered(width, first.cells(), options, notices))
                 .orElseGet(() -> new TableColumns(header.names(), header.title(), options, notices));
-        this.sampler = new RowSampler(
-                articles, columns.names(), this::read, () -> window.size() == 0 && stalled.getAsBoolean());
+        this.sampler = new RowSampler(articles, columns.names(), this::read, () -> isIdle(window.start()));
         String separator = new String(new byte[] {(byte) header.separator()}, Charsets.WINDOWS_1252);
         this.layout = new TableRow.Header(
                 header.names(),

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
@@ -22,9 +23,16 @@ import org.parasift.io.internal.spreadsheet.FormulaEscape;
  * @param literals the values as JSON if the input has types; otherwise empty
  * @param source the bytes of the row and of everything since the previous row, as ISO 8859-1; empty if unavailable
  * @param position the index of the row in its file if rows are grouped into articles; otherwise -1
+ * @param json the object, if the row was made from one
  */
 public record TableRow(
-        Header header, List<String> cells, List<String> written, List<String> literals, String source, long position) {
+        Header header,
+        List<String> cells,
+        List<String> written,
+        List<String> literals,
+        String source,
+        long position,
+        Optional<JsonObject> json) {
     /** Copies the values. */
     public TableRow {
         cells = List.copyOf(cells);
@@ -33,23 +41,29 @@ public record TableRow(
     }
 
     TableRow(Header header, List<String> cells, List<String> literals, String source) {
-        this(header, cells, List.of(), literals, source, -1);
+        this(header, cells, List.of(), literals, source, -1, Optional.empty());
     }
 
     /** Creates a row from the cells of a CSV or TSV file. */
     static TableRow ofWritten(Header header, List<String> written, String source) {
         return new TableRow(
-                header, written.stream().map(FormulaEscape::unescape).toList(), written, List.of(), source, -1);
+                header,
+                written.stream().map(FormulaEscape::unescape).toList(),
+                written,
+                List.of(),
+                source,
+                -1,
+                Optional.empty());
     }
 
     /** Returns a copy with another {@link #source()}. */
     public TableRow withSource(String bytes) {
-        return new TableRow(header, cells, written, literals, bytes, position);
+        return new TableRow(header, cells, written, literals, bytes, position, json);
     }
 
     /** Returns a copy with another {@link #position()}. */
     public TableRow at(long index) {
-        return new TableRow(header, cells, written, literals, source, index);
+        return new TableRow(header, cells, written, literals, source, index, json);
     }
 
     /**
@@ -151,7 +165,8 @@ public record TableRow(
             cells.add(object.text());
             literals.add(JsonObject.quote(object.text()));
         }
-        return new TableRow(new Header(names, text, ',', "\n", ""), cells, literals, "");
+        return new TableRow(
+                new Header(names, text, ',', "\n", ""), cells, List.of(), literals, "", -1, Optional.of(object));
     }
 
     /** {@return the total length of the values and their separators} */

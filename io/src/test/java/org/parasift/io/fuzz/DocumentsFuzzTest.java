@@ -35,7 +35,7 @@ class DocumentsFuzzTest {
         ReadOptions options = ReadOptions.DEFAULT
                 .withFormat(format.orElse(null))
                 .withLenient(size % 2 == 0)
-                .withJoined(size % 3 != 0)
+                .withArticle(size % 3 == 0 ? "" : "article")
                 .withWhole(size % 5 == 0)
                 .withLargestRecord(1 << 12);
         StringBuilder all = new StringBuilder();

@@ -1,6 +1,7 @@
 package org.parasift.train.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -30,10 +31,18 @@ class ArticleFieldsTest {
                 "article_id,paragraph_id,text/a,a-p1,x/a,a-p2,y/b,b-p1,z => a[x y] b[z]",
                 "article_id,paragraph_id,text/a,0,x/a,1,y/b,2,z/b,3,w/c,4,v => a[x y] b[z w] c[v]",
                 "article,paragraph,text/a,0,x/,1,y/b,0,z/,1,w => a[x y] b[z w]",
-                "article_id,paragraph,label/a,x,spam/a,y,spam => x y",
+                "article_id,paragraph,label/a,x,spam/a,y,spam => a[x y]",
                 "id,text/a,x/b,y => x y",
-                "article_id,paragraph_id,text/a,f03a9c2e1,x/a,09b1c3aa2,y => x y",
-                "index,article_id,text/0,a,x/1,a,y => x y",
+                "article_id,paragraph_id,text/a,f03a9c2e1,x/a,09b1c3aa2,y => a[x y]",
+                "index,article_id,text/0,a,x/1,a,y => a[x y]",
+                "article,text/a1,x/a2,z/a1,y => a1[x y] a2[z]",
+                "doc_id,text/7,x/7,y/8,z => 7[x y] 8[z]",
+                "doc_id,text/7,x/8,y/9,z => x y z",
+                "doc_id,text/7,x/7,x/8,z => x x z",
+                "url,text/u,x/u,y/v,z/w,v => x y z v",
+                "url,position,text/u,1,x/u,2,y/v,1,z => u[x y] v[z]",
+                "url,position,text/u,1,x/v,2,y/u,7,z => x y z",
+                "title,text/t,x/t,x/t,x => x x x",
                 "article,paragraph,text/a,0,x/a,2,y => a!paragraph 2 of article 'a'",
                 "article,paragraph,text/a,1,x/a,1,y => a!paragraph 1 of article 'a' a second time",
                 "article_id,paragraph_id,text/a,0,x/a,1,y/b,2,z/c,0,w => a[x y] b!paragraph 2 of article 'b' c[w]",
@@ -54,8 +63,7 @@ class ArticleFieldsTest {
     @CsvSource(
             delimiterString = "=>",
             value = {
-                "doc_id,text/a,x/a,y => --article-column 'doc_id' --paragraph-column \"\" joins them",
-                "id,paragraph,text/a,0,x/a,1,y => --article-column 'id' joins them",
+                "doc_id,text/a,x/a,y => the article is read from 'doc_id'",
                 "article_id,paragraph_id,text/a,0,x => the article is read from 'article_id'",
                 "article_id,paragraph_id,text/a,0,x => the paragraph is read from 'paragraph_id'",
             })
@@ -63,6 +71,36 @@ class ArticleFieldsTest {
         TableReader reader = reader(table, "article", "paragraph");
         while (reader.next() != null) {}
         assertThat(String.join("\n", reader.notices().lines())).contains(notice);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            value = {
+                "url,text/u,x/u,y/u,z => url",
+                "title,text/s,x/s,y/t,z/t,w => title",
+                "id,paragraph,text/a,0,x/a,1,y/a,2,z => id",
+                "article,text/sport,x/politics,y/sport,z => article",
+                "article,text/a1,x/,y/,v/a2,z/,w/,u => article",
+                "doc_id,text/7,\"x~x\"/7,\"y~y\"/7,\"z~z\" => doc_id",
+            })
+    void anAmbiguousTableIsRefusedBeforeItsFirstRow(String table, String column) throws IOException {
+        String rows = table.replace('~', '\n') + "/";
+        assertThatThrownBy(reader(rows, "article", "paragraph")::next)
+                .hasMessageContaining("--article-column '" + column + "' to join them, or --article-column \"\"");
+        assertThat(joined(rows, "", "paragraph")).doesNotContain("[");
+    }
+
+    @Test
+    void wholeArticlesStaySeparateIfTheyShareAUrlOrCategory() throws IOException {
+        String rows = ",text/news,\"x\nx\"/news,\"y\ny\"/news,\"z\nz\"";
+        assertThat(joined("url" + rows, "article", "paragraph")).isEqualTo("x\nx y\ny z\nz");
+        assertThat(joined("article" + rows, "article", "paragraph")).isEqualTo("x\nx y\ny z\nz");
+    }
+
+    @Test
+    void aNamedColumnJoinsRowsWhateverItsName() throws IOException {
+        assertThat(joined("url,text/u,x/u,y/,z/v,w", "url", "paragraph")).isEqualTo("u[x y z] v[w]");
     }
 
     private static TableReader reader(String table, String article, String paragraph) throws IOException {
@@ -75,7 +113,7 @@ class ArticleFieldsTest {
 
     private static String joined(String table, String article, String paragraph) throws IOException {
         TableReader reader = reader(table, article, paragraph);
-        ArticleRows rows = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE, paragraph.isEmpty());
+        ArticleRows rows = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE);
         StringJoiner shown = new StringJoiner(" ");
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
             if (reader.inArticles()) {

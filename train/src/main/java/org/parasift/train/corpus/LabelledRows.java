@@ -127,8 +127,7 @@ final class LabelledRows {
     }
 
     private void read(DataReader reader) throws IOException {
-        boolean inOrder = columns.paragraph().isEmpty();
-        ArticleRows articles = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE, inOrder);
+        ArticleRows articles = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE);
         Map<String, Example.Metadata> metadata = new HashMap<>();
         Set<Long> accepted = new HashSet<>();
         List<LineLabels> lists = new ArrayList<>();
@@ -146,7 +145,6 @@ final class LabelledRows {
                 otherLabels.add(cell);
             }
             boolean nowhere = inArticles
-                    && !inOrder
                     && record.text(Field.PARAGRAPH).isBlank()
                     && record.text(Field.LABEL).isBlank();
             if (nowhere) {

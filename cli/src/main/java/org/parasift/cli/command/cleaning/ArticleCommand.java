@@ -88,7 +88,7 @@ abstract class ArticleCommand extends BaseCommand {
 
     /** Reads the models, phrases and ids, and builds the classifier and the cleaner. */
     final void load() throws IOException {
-        Model read = model.read(console);
+        Model read = model.readForDecisions(console);
         EncoderMessages.stateLimit(console, read.recipe());
         coverage = model.templateCoverage();
         pages = markup.read(model, read);

@@ -30,7 +30,6 @@ import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,13 +42,12 @@ import picocli.CommandLine.Option;
         description =
                 "Classifies each text as a whole, and writes one row per input row, in the same order. Use it with a"
                         + " model that 'train' made from your own labels. Rows that are paragraphs of articles are"
-                        + " classified in their context, as in 'evaluate'. From a pipe, this requires -o FILE or"
-                        + " --article-column; otherwise each row is answered at once.",
+                        + " classified in their context, as in 'evaluate'.",
         footer = """
 
                 Tables keep their columns and get parasift_label and parasift_probability. JSON keeps its fields and gets \
                 the field 'parasift'. A multi-label model lists a text's labels with the most probable first. A blank \
-                text gets no label, unless --all-probabilities asks for the model's prior. A record that cannot be \
+                text gets no label. A record that cannot be \
                 read keeps its place, with the label ERROR or the status error.
 
                 Examples:
@@ -87,8 +85,7 @@ public final class PredictCommand extends BaseCommand {
 
     @Option(
             names = "--csv-safe",
-            description =
-                    "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @ and are not numbers.")
+            description = "Also escape formulas in the cells that are copied from a CSV or TSV file.")
     private boolean csvSafe;
 
     @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
@@ -107,9 +104,6 @@ public final class PredictCommand extends BaseCommand {
 
     /** Whether a text that was classified as one paragraph looks like an article. */
     private boolean hasArticles;
-
-    /** Whether the reader has already warned that they came from a pipe. */
-    private boolean pipedRows;
 
     /** Returns a shell command that labels a sample sentence with a model. It needs no input file. */
     public static String example(Path model) {
@@ -132,10 +126,6 @@ public final class PredictCommand extends BaseCommand {
         check(
                 predictor.usesContext() || !input.joined() || input.article().isEmpty(),
                 "this model treats every row as a separate text; omit --article-column and --paragraph-column");
-        // Nobody waits for a row of an output file, and whoever names the columns of articles asks for their context.
-        if (output.file().map(AtomicFile::isDevice).orElse(true) && !input.joined()) {
-            input.answerPipesAtOnce(console);
-        }
         input.selectColumns(predictor.manifest(), spec, console);
         if (predictor.usesContext()) {
             input.readContext();
@@ -185,7 +175,6 @@ public final class PredictCommand extends BaseCommand {
 
             @Override
             public void end(Documents documents) throws IOException {
-                pipedRows = RowInContext.anyPiped(documents.notices());
                 documents
                         .header()
                         .flatMap(rows::staleColumn)
@@ -206,12 +195,12 @@ public final class PredictCommand extends BaseCommand {
         String trainingRows = predictor.manifest().get("data.rows");
         boolean trainedOnTexts =
                 trainingRows != null && trainingRows.equals(predictor.manifest().get("data.articles"));
-        if (pipedRows || trainedOnTexts || !predictor.usesContext()) {
+        if (trainedOnTexts || !predictor.usesContext()) {
             return;
         }
         if (separateTexts > 0) {
-            console.complain("the input lacks usable article and paragraph columns for "
-                    + Figures.count(separateTexts, "text") + ", so the model had no context (see --article-column)");
+            console.complain("the input names no article for " + Figures.count(separateTexts, "text")
+                    + ", so the model had no context (see --article-column)");
         }
         if (hasArticles && predictor.findsBoilerplate()) {
             console.complain("predict scores each text as one paragraph; to find the boilerplate in articles, use clean"
@@ -223,8 +212,7 @@ public final class PredictCommand extends BaseCommand {
     private void note(Document.Text text) {
         String file = InputFiles.shown(text.origin().file());
         if (text.article().paragraphs().isEmpty()) {
-            String result = allProbabilities ? "the prediction has no evidence" : "the label is empty";
-            notices.add("a blank text, so " + result, file + " (id " + text.id() + ")");
+            notices.add("a blank text, so the label is empty", file + " (id " + text.id() + ")");
         } else if (text.origin().paragraphs().isEmpty()) {
             Format format = text.origin().format();
             if (format != Format.TEXT && format != Format.LINES) {
@@ -247,8 +235,7 @@ public final class PredictCommand extends BaseCommand {
         if (!(document instanceof Document.Text text)) {
             return () -> rows.of(RowInContext.ownRow((Document.Failed) document));
         }
-        // With --all-probabilities a blank text gets the prior, because the Python package needs a class for every row.
-        boolean unlabelled = text.article().paragraphs().isEmpty() && !allProbabilities;
+        boolean unlabelled = text.article().paragraphs().isEmpty();
         PredictedRows.Result result = unlabelled
                 ? PredictedRows.Result.NONE
                 : predictor.predict(LabelledLines.withoutLabels(text), inContext);

@@ -92,7 +92,7 @@ record RecordCleaner(
             Optional<MinHash> signature = MinHash.of(result.text());
             return () -> records.of(text, result, file, marks.add(text.id(), signature));
         }
-        if (records.isSequential()) {
+        if (records.isSequential(text)) {
             return () -> records.of(text, result, file);
         }
         Entry entry = records.of(text, result, file);

@@ -2,8 +2,6 @@ package org.parasift.cli.command.options;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +56,6 @@ public final class InputOptions extends ArticleOptions {
 
     private boolean onePerRecord;
     private boolean inContext;
-    private boolean interactive;
     private boolean markdown;
     private transient List<String> outputs = List.of();
 
@@ -110,18 +107,8 @@ public final class InputOptions extends ArticleOptions {
     }
 
     /** Adds its article to each {@linkplain #readWholeRecords whole record} that is a paragraph. */
-    public void readContext() throws IOException {
-        // Other input keeps its options, which are part of the checkpoint of an interrupted run.
-        ReadOptions options = selected();
-        inContext = !options.article().isEmpty()
-                && (options.joined() || InputTables.mayHaveParagraphRows(names(), options.withRowsInContext(true)));
-    }
-
-    /** Reads the rows of a pipe without their context, so that each can be answered before the next is written. */
-    public void answerPipesAtOnce(Console console) {
-        // A shell's "< FILE" makes standard input a file. Windows has no name for it, so there it counts as a pipe.
-        boolean redirected = console.in().equals(System.in) && Files.isRegularFile(Path.of("/dev/stdin"));
-        interactive = !(redirected && names().contains(Documents.STANDARD_INPUT));
+    public void readContext() {
+        inContext = true;
     }
 
     /** Returns standard input from its first byte. */
@@ -158,9 +145,7 @@ public final class InputOptions extends ArticleOptions {
             return options;
         }
         ReadOptions rows = options.withWhole(true).withBlankRows(true);
-        return inContext && !rows.article().isEmpty()
-                ? rows.withJoined(true).withRowsInContext(true).withInteractive(interactive)
-                : rows.withArticle("");
+        return inContext && !rows.article().isEmpty() ? rows.withRowsInContext(true) : rows.withArticle("");
     }
 
     /** Returns the number of threads, at least 1. */

@@ -67,7 +67,7 @@ public final class UnlabelledArticles {
 
     private static void addTo(List<RawArticle> articles, Console console, List<String> names, ReadOptions options)
             throws IOException {
-        try (Documents documents = InputColumns.open(names, options.withJoined(true), console)) {
+        try (Documents documents = InputColumns.open(names, options, console)) {
             read(console, documents, false, text -> articles.add(article(text, articles.size())));
         }
     }

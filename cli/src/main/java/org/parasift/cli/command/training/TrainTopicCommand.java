@@ -163,7 +163,7 @@ public final class TrainTopicCommand extends BaseCommand {
     }
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
-        ReadOptions options = columns.readOptions().withJoined(true);
+        ReadOptions options = columns.readOptions();
         try (Documents documents = InputColumns.open(List.of(source), options, console)) {
             UnlabelledArticles.read(
                     console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));

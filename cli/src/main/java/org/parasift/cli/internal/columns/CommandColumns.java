@@ -44,9 +44,8 @@ public final class CommandColumns {
                 && command.commandLine().getParseResult().hasMatchedOption(option);
     }
 
-    /** Returns whether a table may begin with a record instead of a header. */
-    boolean isNumbered() {
-        return request.isNumbered();
+    ColumnRequest request() {
+        return request;
     }
 
     /** Returns and reports the columns to read instead of the requested ones. They apply to all files. */
@@ -57,7 +56,7 @@ public final class CommandColumns {
                     + ShellWords.line(options(choice.recorded())));
         }
         String label = request.sought().get(Field.LABEL);
-        if (label != null && !choice.recorded().containsKey(Field.LABEL)) {
+        if (label != null && choice.isShared() && !choice.recorded().containsKey(Field.LABEL)) {
             console.complain(files.get(0).name() + ": the model was trained on the labels in column "
                     + InputException.quote(label) + ", which this file lacks");
         }

@@ -4,22 +4,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.parasift.cli.output.Console;
 import org.parasift.io.Documents;
-import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.columns.SharedChoice;
-import org.parasift.io.internal.columns.StreamStart;
+import org.parasift.io.internal.columns.StreamColumns;
 import org.parasift.io.internal.columns.TableSource;
-import org.parasift.train.io.LookAhead;
 
 /**
- * The columns of unlabelled input. Files share theirs, which are chosen at once. Each stream gets its own when its turn comes, so
+ * The columns of unlabelled input. Files share theirs if they agree. Each stream gets its own when its turn comes, so
  * the output is locked before anything waits for input, and a writer may fill several pipes one after another.
  */
 public final class InputColumns implements ColumnSelector {
@@ -28,7 +25,9 @@ public final class InputColumns implements ColumnSelector {
     private final UnaryOperator<ReadOptions> complete;
     private final Console console;
     private final Choice files;
-    private final Map<String, Choice> streams = new ConcurrentHashMap<>();
+
+    /** The choices for the inputs that do not share that of the files. */
+    private final Map<String, Choice> own = new ConcurrentHashMap<>();
 
     private record Choice(SharedChoice columns, ReadOptions options) {}
 
@@ -68,18 +67,26 @@ public final class InputColumns implements ColumnSelector {
         return !files.columns().notes().isEmpty();
     }
 
+    /** Returns whether all files can be read with {@link #forFiles}. */
+    public boolean isShared() {
+        return files.columns().isShared();
+    }
+
     @Override
-    public Selection select(String name, InputStream bytes, ReadOptions options) {
-        if (!InputTables.isPipe(name) || !InputTables.mayHaveColumns(options.format())) {
+    public Selection select(String name, InputStream bytes, ReadOptions options) throws IOException {
+        boolean isPipe = InputTables.isPipe(name);
+        if ((!isPipe && isShared()) || !InputTables.mayHaveColumns(options.format())) {
             return new Selection(bytes, options);
         }
-        boolean mayHaveHeader = !columns.isNumbered() && !options.format().equals(Optional.of(Format.JSONL));
-        LookAhead in = StreamStart.of(bytes, mayHaveHeader);
-        // A command that needs two readings opens a copy of standard input again.
-        if (!name.equals(Documents.STANDARD_INPUT) || !streams.containsKey(name)) {
-            streams.put(name, choose(List.of(InputTables.ofStream(name, in, options))));
+        InputStream whole = bytes;
+        // A command that needs two readings opens a file, or a copy of standard input, again.
+        if (isPipe && (!name.equals(Documents.STANDARD_INPUT) || !own.containsKey(name))) {
+            whole = StreamColumns.open(
+                    name, bytes, options, columns.request(), start -> own.put(name, choose(List.of(start))));
+        } else if (!own.containsKey(name)) {
+            own.put(name, choose(InputTables.files(List.of(name), options)));
         }
-        return new Selection(in, complete.apply(choiceOf(name).options()));
+        return new Selection(whole, complete.apply(choiceOf(name).options()));
     }
 
     @Override
@@ -89,13 +96,13 @@ public final class InputColumns implements ColumnSelector {
 
     /** Identifies the columns that were changed for a stream, which must match to resume a run. Empty if there are none. */
     public String changesIn(String name) {
-        Choice stream = streams.get(name);
+        Choice stream = own.get(name);
         return stream == null || stream.columns().changes().isEmpty()
                 ? ""
                 : " " + stream.columns().changes().toString().hashCode();
     }
 
     private Choice choiceOf(String name) {
-        return streams.getOrDefault(name, files);
+        return own.getOrDefault(name, files);
     }
 }

@@ -83,15 +83,12 @@ class PredictCommandTest {
                 .containsOnlyOnce("\"status\": \"ok\", \"label\": null, \"probability\": null}");
     }
 
-    /** The Python package and its pickles use these arguments, and need a class for every row. */
     @Test
-    void withAllProbabilitiesABlankTextGetsThePrior() throws IOException {
+    void aBlankTextGetsNoLabelWithAllProbabilitiesEither() throws IOException {
         Run run = predict("{\"text\": \"\"}\n", "--from=jsonl", "--to=jsonl", "--all-probabilities");
-        JsonNode result = new ObjectMapper().readTree(run.out()).path("parasift");
-        Verdict prior = ParagraphClassifier.load(model).classifyText("");
-        assertThat(result.path("label").asText()).isEqualTo(prior.label());
-        assertThat(result.at("/probabilities/world").asDouble()).isCloseTo(prior.probability("world"), within(1e-14));
-        assertThat(run.err()).contains("a blank text, so the prediction has no evidence");
+        assertThat(new ObjectMapper().readTree(run.out()).at("/parasift/label").isNull())
+                .isTrue();
+        assertThat(run.err()).contains("a blank text, so the label is empty");
     }
 
     @Test

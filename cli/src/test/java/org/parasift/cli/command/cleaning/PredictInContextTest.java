@@ -76,10 +76,27 @@ class PredictInContextTest {
     }
 
     @Test
-    void anIncompleteArticleIsClassifiedRowByRowWithAWarning() throws IOException {
-        Run result = predict("doc_id,sent_id,text\na,0,Talks 201\na,2,Talks 202\n", "labels");
-        assertThat(result.out()).hasLineCount(2);
-        assertThat(result.err()).contains("paragraph 2 of article 'a'", "paragraph columns for 2 texts");
+    void anIncompleteArticleGivesItsRowsTheContextThatItHas() throws IOException {
+        assertThat(predict("doc_id,sent_id,text\na,2,Talks 202\na,0,Talks 201\n", "labels")
+                        .out())
+                .isEqualTo("rest\nlead\n");
+    }
+
+    @Test
+    void theRowsOfAnArticleFailIfTheirOrderIsUnclear() throws IOException {
+        Path file = file("doc_id,sent_id,text\na,0,Talks 201\na,0,Talks 202\nb,0,Talks 203\nb,1,Talks 204\n");
+        Run result = Run.in(root, "", "predict", file, "-m", root.resolve("own.psm"), "--to", "labels");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(result.out()).isEqualTo("ERROR\nERROR\nlead\nrest\n");
+        assertThat(result.err()).contains("a second time", "--paragraph-column");
+    }
+
+    @Test
+    void aModelAmongTheInputsIsRefusedBeforeAnyLabel() throws IOException {
+        Run result = Run.in(root, "", "predict", file(ROWS), root.resolve("own.psm"));
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("own.psm is a model", "-m");
     }
 
     @Test
@@ -89,10 +106,10 @@ class PredictInContextTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        --from jsonl --to jsonl | ''                     | {"article": "a", "paragraph": N, "text": "Talks"}
-        --to labels             | ''                     | {"doc_id": "a", "sent_id": N, "text": "Talks"}
-        --from csv --to jsonl   | article,paragraph,text | a,N,Talks
-        --to labels             | doc_id,sent_id,text    | a,N,Talks
+        --from jsonl --to jsonl           | ''                     | {"id": N, "url": "u/N", "text": "Talks"}
+        --to labels                       | ''                     | {"title": "Talks in Geneva go on", "text": "N"}
+        --from csv --to jsonl             | id,title,text          | N,Geneva,Talks
+        --to labels --article-column=     | doc_id,sent_id,text    | a,N,Talks
         """)
     void aClientGetsEachAnswerBeforeItSendsTheNextRow(String options, String header, String row) {
         List<String> messages = IntStream.range(0, 3)
@@ -108,35 +125,18 @@ class PredictInContextTest {
         assertThat(client.received).containsExactly(1L, 2L, 3L);
     }
 
-    @Test
-    void pipedRowsAreClassifiedAloneWithOneWarning() throws IOException {
-        Run piped = labels(pipe(ROWS), "-");
-        assertThat(piped.out())
-                .isEqualTo(labels(pipe(""), file(ROWS), "--article-column", "").out())
-                .isNotEqualTo(IN_CONTEXT);
-        assertThat(piped.err())
-                .contains("standard input:2", "without the context of their article", "--article-column")
-                .doesNotContain("lacks usable");
+    @ParameterizedTest
+    @ValueSource(strings = {ROWS, "doc_id,text\n7,Talks 201\n7,Talks 202\n7,Talks 203\n"})
+    void pipedRowsGetTheLabelsOfAFileHoweverSlowlyTheyArrive(String rows) throws IOException {
+        assertThat(labels(pipe(""), file(rows)).out()).isEqualTo(IN_CONTEXT);
+        assertThat(labels(pipe(rows), "-").out()).isEqualTo(IN_CONTEXT);
+        Client slow = new Client(rows.lines().map(line -> line + "\n").toList());
+        assertThat(labels(slow, "-").out()).isEqualTo(IN_CONTEXT);
     }
 
     @Test
     void aFileKeepsItsContextNextToAPipe() throws IOException {
         assertThat(labels(pipe(ROWS), file(ROWS), "-").out()).startsWith(IN_CONTEXT);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"--article-column=article", "--paragraph-column=paragraph"})
-    void namingAColumnGivesPipedRowsTheirContext(String option) {
-        Run result = labels(pipe(ROWS), "-", option);
-        assertThat(result.out()).isEqualTo(IN_CONTEXT);
-        assertThat(result.err()).doesNotContain("context");
-    }
-
-    @Test
-    void anOutputFileGivesPipedRowsTheirContext() {
-        Path output = root.resolve("labels.txt");
-        assertThat(labels(pipe(ROWS), "-", "-o", output).err()).doesNotContain("context");
-        assertThat(output).hasContent(IN_CONTEXT);
     }
 
     @Test

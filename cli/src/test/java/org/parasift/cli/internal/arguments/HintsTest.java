@@ -60,9 +60,9 @@ class HintsTest {
     }
 
     @Test
-    void theOtherInputsAreStillRead() {
+    void nothingIsWrittenWithTheWrongModel() {
         Run run = Run.in(root, "", "classify", root.resolve("model.bin"), root.resolve("data.csv"));
-        assertThat(run.code()).isEqualTo(1);
-        assertThat(run.out()).contains("the team scored");
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.out()).isEmpty();
     }
 }

@@ -16,8 +16,9 @@ import org.parasift.train.io.Field;
  * Chooses the columns of one file, for every command. The user's options come first, then the columns of a model's training
  * run, then the default names and their alternatives. The values overrule all but the options.
  *
- * <p>Labelled data is examined to its end, because it may be sorted. Of other input, only the first rows are. Of a stream, only the
- * first row can change a column, because the result must not depend on how many have arrived.
+ * <p>Labelled data is examined to its end, because it may be sorted. Of other input, only the first rows are. Of the start of
+ * a stream, only the first row can change a column, because the result must not depend on how many have arrived; see {@link
+ * StreamColumns}.
  */
 public final class ColumnChoice {
     private final TableSource file;
@@ -25,7 +26,10 @@ public final class ColumnChoice {
     private final Map<Field, String> recorded;
     private final Map<Field, String> changes = new EnumMap<>(Field.class);
     private final List<String> notes = new ArrayList<>();
+    private Optional<String> replacement = Optional.empty();
     private boolean lacksTexts;
+    private boolean isFinal;
+    private boolean needsMoreRows;
 
     private ColumnChoice(TableSource file, ColumnRequest request) {
         this.file = file;
@@ -46,7 +50,16 @@ public final class ColumnChoice {
             return;
         }
         FirstRecords first = FirstRecords.of(file, columns());
-        if (first.isPlain() && !recorded.containsKey(Field.TEXT) && !request.asksForArticles()) {
+        examineValues(first);
+        if (request.asksForArticles() && lacksParagraphNumbers()) {
+            changes.put(Field.PARAGRAPH, "");
+        }
+    }
+
+    private void examineValues(FirstRecords first) {
+        isFinal = request.given().contains(Field.TEXT);
+        if (first.isPlain() && !recorded.containsKey(Field.TEXT)) {
+            isFinal = true;
             return;
         }
         if (request.isLabelled() && !first.hasLabels() && !has(file, Field.LABEL)) {
@@ -60,11 +73,14 @@ public final class ColumnChoice {
             chooseText(survey, named.get());
         }
         named.flatMap(text -> survey.find(Field.LABEL, columns())).ifPresent(label -> checkLabel(survey, label));
-        if (request.asksForArticles()
-                && lacksParagraphNumbers()
-                && ((survey.rows() == 1 || file.isStreamStart()) ? first.isOneLine() : articlesRecur(survey))) {
-            changes.put(Field.PARAGRAPH, "");
-        }
+        needsMoreRows = file.isStreamStart() && replacement.isEmpty() && isFirstRowDoubtful();
+    }
+
+    private boolean isFirstRowDoubtful() {
+        ColumnSurvey first = ColumnSurvey.ofFirstRow(file, columns());
+        return first.find(Field.TEXT, columns())
+                .filter(named -> new TextColumn(first, named, claimOf(named), List.of()).isDoubtful())
+                .isPresent();
     }
 
     private void chooseText(ColumnSurvey survey, ColumnProfile named) {
@@ -77,15 +93,13 @@ public final class ColumnChoice {
         boolean namesArticles = claim == Claim.LOOSE
                 && request.given().contains(Field.ARTICLE)
                 && survey.column(column(Field.ARTICLE)).equals(Optional.of(named));
-        Optional<ColumnProfile> replacement = (file.isStreamStart() ? replacementInStream(claim) : text.replacement())
+        Optional<ColumnProfile> better = (file.isStreamStart() ? replacementInStream(claim) : text.replacement())
                 .or(() -> text.bestRival().filter(any -> namesArticles));
-        if (replacement.isPresent()) {
+        if (better.isPresent()) {
+            replacement = better.map(ColumnProfile::name);
             recorded.remove(Field.TEXT);
-            changes.put(Field.TEXT, replacement.get().name());
-            notes.add(
-                    namesArticles
-                            ? readFrom(replacement.get())
-                            : text.noteOnReading(replacement.get(), request.isLabelled()));
+            changes.put(Field.TEXT, better.get().name());
+            notes.add(namesArticles ? readFrom(better.get()) : text.noteOnReading(better.get(), request.isLabelled()));
             return;
         }
         lacksTexts = named.contents() == Contents.NOTHING;
@@ -102,9 +116,7 @@ public final class ColumnChoice {
             changes.put(Field.TEXT, named.name()); // so that a model records it
             notes.add(readFrom(named));
         }
-        text.noteOnKeeping(request.isLabelled())
-                .or(() -> text.replacement().map(TextColumn::noteOnRival))
-                .ifPresent(notes::add);
+        text.noteOnKeeping(request.isLabelled()).ifPresent(notes::add);
     }
 
     /**
@@ -163,14 +175,6 @@ public final class ColumnChoice {
         return source.has(Map.of(Field.TEXT, column(Field.TEXT), field, column(field)));
     }
 
-    /** Rows that each have another name are whole texts. */
-    private boolean articlesRecur(ColumnSurvey survey) {
-        return survey.find(Field.ARTICLE, columns())
-                .filter(article -> article.filled() > 0)
-                .filter(article -> article.rowsPerValue() > 1 || article.filled() < survey.rows())
-                .isPresent();
-    }
-
     private Map<Field, String> columns() {
         return request.with(changes);
     }
@@ -192,6 +196,25 @@ public final class ColumnChoice {
     /** Returns what to tell the user about the other changes, and about columns that may be wrong. */
     public List<String> notes() {
         return List.copyOf(notes);
+    }
+
+    /** Returns the column that is read instead of the one that the names select for the text. */
+    Optional<String> replacement() {
+        return replacement;
+    }
+
+    /** Returns whether no later row can change the text column. */
+    boolean isFinal() {
+        return isFinal;
+    }
+
+    /** Returns whether later rows of a stream are likely to change the text column. */
+    boolean needsMoreRows() {
+        return needsMoreRows;
+    }
+
+    String fileName() {
+        return file.name();
     }
 
     /** Returns whether the text column is empty and has no substitute, so that it does not matter which one is read. */

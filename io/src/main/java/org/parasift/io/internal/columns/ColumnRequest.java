@@ -3,6 +3,7 @@ package org.parasift.io.internal.columns;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
@@ -20,6 +21,13 @@ public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Fi
         columns = Map.copyOf(columns);
         given = Set.copyOf(given);
         recorded = Map.copyOf(recorded);
+    }
+
+    /** Requests the columns of a program that uses the library. */
+    static ColumnRequest of(ReadOptions options) {
+        Map<Field, String> columns = columnsOf(options);
+        return new ColumnRequest(
+                columns, columns.keySet().stream().filter(options::isGiven).collect(Collectors.toSet()), Map.of());
     }
 
     /** Returns the columns of unlabelled input that a choice may change. */
@@ -45,12 +53,12 @@ public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Fi
         return columns.containsKey(Field.LABEL);
     }
 
-    /** Returns whether the user named the column of articles, and nothing says how their paragraphs are numbered. */
+    /** Returns whether the user named the default column of articles, which the readers cannot tell from no option. */
     boolean asksForArticles() {
         return given.contains(Field.ARTICLE)
                 && !given.contains(Field.PARAGRAPH)
                 && columns.containsKey(Field.PARAGRAPH)
-                && !columns.getOrDefault(Field.ARTICLE, "").isEmpty();
+                && Field.ARTICLE.usual().equals(columns.get(Field.ARTICLE));
     }
 
     /** Returns the requested columns with some of them replaced. */

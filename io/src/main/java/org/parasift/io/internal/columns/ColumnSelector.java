@@ -1,9 +1,10 @@
 package org.parasift.io.internal.columns;
 
+import java.io.IOException;
 import java.io.InputStream;
 import org.parasift.io.document.ReadOptions;
 
-/** Lets a command choose the columns of an input at the moment it is opened. A stream cannot be examined any earlier. */
+/** Chooses the columns of an input at the moment it is opened. A stream cannot be examined any earlier. */
 public interface ColumnSelector {
     /** Goes by names, and leaves the warning to the {@link TextCheck}. */
     ColumnSelector BY_NAME = name -> false;
@@ -15,7 +16,7 @@ public interface ColumnSelector {
     record Selection(InputStream bytes, ReadOptions options) {}
 
     /** Returns how to read an input that has just been opened. */
-    default Selection select(String name, InputStream bytes, ReadOptions options) {
+    default Selection select(String name, InputStream bytes, ReadOptions options) throws IOException {
         return new Selection(bytes, options);
     }
 

@@ -12,11 +12,10 @@ import org.parasift.train.io.Field;
  * @param hasTexts whether the records have texts of several words
  * @param hasLabels whether any has a label
  * @param isPlain whether the first record has one, the names are exact, and any labels recur
- * @param isOneLine whether the first text has no line break
  */
-record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain, boolean isOneLine) {
+record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain) {
     private static final int RECORDS = 50;
-    private static final FirstRecords UNREADABLE = new FirstRecords(false, false, false, false);
+    private static final FirstRecords UNREADABLE = new FirstRecords(false, false, false);
 
     static FirstRecords of(TableSource file, Map<Field, String> columns) {
         boolean labelled = columns.containsKey(Field.LABEL);
@@ -28,7 +27,6 @@ record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain, boolea
     private static FirstRecords read(DataReader reader, boolean labelled) throws IOException {
         ColumnProfile texts = new ColumnProfile("");
         ColumnProfile labels = new ColumnProfile("");
-        boolean isOneLine = false;
         for (int i = 0; i < RECORDS; i++) {
             DataRecord record = ColumnSurvey.next(reader);
             if (record == null) {
@@ -36,12 +34,11 @@ record FirstRecords(boolean hasTexts, boolean hasLabels, boolean isPlain, boolea
             }
             texts.add(record.text(Field.TEXT));
             labels.add(record.text(Field.LABEL));
-            isOneLine |= i == 0 && !record.text(Field.TEXT).strip().contains("\n");
             boolean allFilled = texts.filled() == i + 1;
             if (allFilled && texts.isProse() && (!labelled || labels.isCategorical())) {
-                return new FirstRecords(true, labelled, reader.notices().lines().isEmpty(), isOneLine);
+                return new FirstRecords(true, labelled, reader.notices().lines().isEmpty());
             }
         }
-        return new FirstRecords(texts.isProse(), labels.filled() > 0, false, isOneLine);
+        return new FirstRecords(texts.isProse(), labels.filled() > 0, false);
     }
 }

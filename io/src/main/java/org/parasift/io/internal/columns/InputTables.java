@@ -1,20 +1,16 @@
 package org.parasift.io.internal.columns;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
-import org.parasift.train.io.Field;
-import org.parasift.train.io.LookAhead;
 import org.parasift.train.io.Notices;
 
 /** Lists the inputs of a command whose columns can be examined before they are read. */
@@ -30,14 +26,6 @@ public final class InputTables {
     /** Returns whether a format is unknown or has columns. */
     public static boolean mayHaveColumns(Optional<Format> format) {
         return format.map(TableSource.FORMATS::contains).orElse(true);
-    }
-
-    /** Returns whether a file has paragraph rows, or a pipe may have. */
-    public static boolean mayHaveParagraphRows(List<String> names, ReadOptions options) throws IOException {
-        Map<Field, String> columns = options.ofRecords("", false).fields().names();
-        return mayHaveColumns(options.format())
-                && (names.stream().anyMatch(InputTables::isPipe)
-                        || files(names, options).stream().anyMatch(file -> file.hasParagraphRows(columns)));
     }
 
     /** Returns whether an input is standard input or anything else that can be read only once. */
@@ -72,12 +60,6 @@ public final class InputTables {
         return files.stream()
                 .map(file -> of(file, () -> Files.newInputStream(Path.of(file)), options))
                 .toList();
-    }
-
-    /** Describes what has arrived of a {@linkplain StreamStart stream}. */
-    public static TableSource ofStream(String name, LookAhead start, ReadOptions options) {
-        return of(InputFiles.shown(name), () -> new ByteArrayInputStream(start.head()), options)
-                .asStreamStart();
     }
 
     /** Describes one input; {@code name} is for messages. */

@@ -1,25 +1,26 @@
 package org.parasift.io.internal.columns;
 
-import static org.parasift.train.io.MalformedDataException.quote;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.Notices;
 
 /**
- * The {@link ColumnChoice} of several files that are read with the same options. It applies only if they agree.
+ * The {@link ColumnChoice} of several files that are read with the same options.
  *
  * @param changes the columns to read instead of the requested ones
  * @param recorded those of them that follow a model's training run
- * @param notes what else to tell the user, each starting with the names of files
+ * @param notices what else to tell the user
+ * @param isShared false if the files disagree, so that each needs a choice of its own
  */
-public record SharedChoice(Map<Field, String> changes, Map<Field, String> recorded, List<String> notes) {
+public record SharedChoice(Map<Field, String> changes, Map<Field, String> recorded, Notices notices, boolean isShared) {
+    /** The choice that changes nothing. */
+    static final SharedChoice NONE = new SharedChoice(Map.of(), Map.of(), new Notices(), true);
+
     /** If so many files need no change, the others are not opened. */
     private static final int EXAMINED_FILES = 20;
 
@@ -40,37 +41,31 @@ public record SharedChoice(Map<Field, String> changes, Map<Field, String> record
             }
             changed |= !choice.changes().isEmpty();
         }
-        return choices.entrySet().stream()
-                .filter(file -> !file.getValue().changes().isEmpty())
+        if (choices.values().stream().map(ColumnChoice::changes).distinct().count() > 1) {
+            return new SharedChoice(Map.of(), Map.of(), new Notices(), false);
+        }
+        return choices.values().stream()
                 .findFirst()
-                .map(file -> following(file.getKey(), file.getValue(), choices, notes))
-                .orElseGet(() -> new SharedChoice(Map.of(), Map.of(), notes.lines()));
+                .map(first -> new SharedChoice(first.changes(), first.recorded(), notes, true))
+                .orElseGet(() -> new SharedChoice(Map.of(), Map.of(), notes, true));
+    }
+
+    /** Returns the notices as messages, each starting with the names of files. */
+    public List<String> notes() {
+        return notices.lines();
     }
 
     /** Returns the options with the changes, as if the user had named these columns. */
     public ReadOptions applyTo(ReadOptions requested) {
-        String article = changes.getOrDefault(Field.ARTICLE, requested.article());
-        String paragraph = changes.getOrDefault(Field.PARAGRAPH, requested.paragraph());
-        boolean regrouped = !article.equals(requested.article()) || !paragraph.equals(requested.paragraph());
-        return requested
-                .withText(changes.getOrDefault(Field.TEXT, requested.text()))
-                .withArticle(article)
-                .withParagraph(paragraph)
-                .withJoined(requested.joined() || regrouped);
-    }
-
-    private static SharedChoice following(
-            String name, ColumnChoice first, Map<String, ColumnChoice> choices, Notices notes) {
-        for (Map.Entry<String, ColumnChoice> other : choices.entrySet()) {
-            if (!other.getValue().changes().equals(first.changes())) {
-                String options = first.changes().entrySet().stream()
-                        .map(column -> "--" + column.getKey().usual() + "-column " + quote(column.getValue()))
-                        .collect(Collectors.joining(" "));
-                String note = name + " and " + other.getKey() + " have different columns, so both are read with the"
-                        + " default names; in a run of its own, the first is read with " + options;
-                return new SharedChoice(Map.of(), Map.of(), List.of(note));
-            }
+        ReadOptions options = requested;
+        for (Map.Entry<Field, String> change : changes.entrySet()) {
+            options = switch (change.getKey()) {
+                case TEXT -> options.withText(change.getValue());
+                case ARTICLE -> options.withArticle(change.getValue());
+                case PARAGRAPH -> options.withParagraph(change.getValue());
+                default -> options;
+            };
         }
-        return new SharedChoice(first.changes(), first.recorded(), notes.lines());
+        return options;
     }
 }

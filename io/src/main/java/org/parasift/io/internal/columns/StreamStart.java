@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.parasift.train.io.LookAhead;
 
 /** Holds the start of a stream for examination. It waits for the first record, and takes only what has arrived after it. */
-public final class StreamStart {
+final class StreamStart {
     /** The first bytes of gzip, zstd and xz, whose records cannot be seen. */
     private static final Pattern COMPRESSED = Pattern.compile("\u001F\u008B|\\(\u00B5/\u00FD|\u00FD7zXZ");
 
@@ -20,7 +20,7 @@ public final class StreamStart {
      *
      * @param mayHaveHeader false if the first line is known to be a record
      */
-    public static LookAhead of(InputStream in, boolean mayHaveHeader) {
+    static LookAhead of(InputStream in, boolean mayHaveHeader) {
         return new LookAhead(in, TableSource.HEAD, head -> isWaiting(in) && hasRecord(head, mayHaveHeader));
     }
 

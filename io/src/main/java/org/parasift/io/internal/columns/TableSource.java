@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.read.DocumentReaders;
@@ -125,20 +126,41 @@ public record TableSource(
 
     /** Returns whether these columns make the rows paragraphs of articles. */
     public boolean hasParagraphRows(Map<Field, String> columns) {
-        return read(columns, TableSource::hasParagraphRow).orElse(false);
-    }
-
-    private static boolean hasParagraphRow(DataReader reader) throws IOException {
-        DataRecord record = reader.next();
-        for (int i = 0; i < SEARCHED && record != null && !record.wrong().isEmpty(); i++) {
-            record = reader.next();
-        }
-        return reader.inArticles();
-    }
-
-    /** Reads the file leniently. Returns empty if it lacks a required column or cannot be read. */
-    <T> Optional<T> read(Map<Field, String> columns, Reading<T> reading) {
         RecordOptions options = new RecordOptions(name, new FieldNames(columns), encoding, true, largest);
+        return read(options, reader -> areSeparate(reader).isPresent() && reader.inArticles())
+                .orElse(false);
+    }
+
+    /**
+     * Returns whether the records can be read without the ones before them, or empty if there are none. They cannot if they are,
+     * or may be, the paragraphs of articles.
+     */
+    public Optional<Boolean> hasSeparateTexts(ReadOptions options) {
+        return read(options.withLenient(true).ofRecords(name, false), TableSource::areSeparate)
+                .flatMap(answer -> answer);
+    }
+
+    private static Optional<Boolean> areSeparate(DataReader reader) throws IOException {
+        int records = 0;
+        try {
+            while (!reader.isDecided() && reader.next() != null) {
+                records++;
+            }
+        } catch (MalformedDataException e) {
+            return Optional.of(!reader.isAmbiguous() && !reader.inArticles());
+        }
+        return records == 0 ? Optional.empty() : Optional.of(!reader.inArticles());
+    }
+
+    /** Reads the file leniently, as separate texts. Returns empty if it lacks a required column or cannot be read. */
+    <T> Optional<T> read(Map<Field, String> columns, Reading<T> reading) {
+        FieldNames fields = new FieldNames(columns);
+        return read(
+                new RecordOptions(name, fields, encoding, true, largest, UnaryOperator.identity(), true, false, 1),
+                reading);
+    }
+
+    private <T> Optional<T> read(RecordOptions options, Reading<T> reading) {
         try (InputStream file = bytes.open();
                 DataReader reader =
                         DataReaders.open(Decompression.open(file, name, Decompression.USUAL_RATIO), options, json)) {

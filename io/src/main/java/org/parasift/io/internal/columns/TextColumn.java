@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 
@@ -30,6 +31,8 @@ final class TextColumn {
     private static final Set<String> WHOLES = Set.of("article", "story", "document", "paragraph");
 
     private static final Set<String> PARTS = Set.of("paragraph", "sentence");
+
+    private static final Pattern TITLE = Pattern.compile(".*(?:title|headline)");
 
     /** How the column was selected. */
     enum Claim {
@@ -80,6 +83,23 @@ final class TextColumn {
         return claim == Claim.GIVEN
                 ? Optional.empty()
                 : rivals.stream().filter(this::yieldsTo).findFirst();
+    }
+
+    /** Returns whether a single row suggests a {@link #replacement}. A title does not, because any client may send one. */
+    boolean isDoubtful() {
+        return claim != Claim.GIVEN && rivals.stream().anyMatch(this::mayYieldTo);
+    }
+
+    private boolean mayYieldTo(ColumnProfile rival) {
+        boolean mayBeText = rival.isProse()
+                && !TITLE.matcher(FieldNames.plain(rival.name())).matches();
+        return yieldsTo(rival)
+                || switch (named.contents()) {
+                    case NOTHING -> false;
+                    case NUMBERS -> mayBeText;
+                    case IDS -> claim == Claim.LOOSE && mayBeText;
+                    case TEXTS -> claim == Claim.LOOSE && mayBeText && (!named.isProse() || isNamed(rival, PARTS));
+                };
     }
 
     /** Returns the most likely of the other columns. */
@@ -162,11 +182,6 @@ final class TextColumn {
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the text could also be in " + ColumnSurvey.names(others) + " (see --text-column)");
-    }
-
-    /** Names a column that would have been read if more rows had counted. */
-    static String noteOnRival(ColumnProfile rival) {
-        return "the text could also be in " + quote(rival.name()) + " (see --text-column)";
     }
 
     private boolean fitsAsWell(ColumnProfile rival, boolean labelled) {

@@ -11,6 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.ArticleRows;
@@ -18,25 +19,18 @@ import org.parasift.train.io.DataReader;
 import org.parasift.train.io.DataRecord;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.MalformedDataException;
-import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
 
 /**
- * Holds rows until their articles are complete, and returns them in file order as {@link RowInContext}. The rows of an
- * article that cannot be put together stay separate texts. Not thread-safe.
- *
- * <p>If the writer may wait for each answer, no row is held. Holding rows until the pipe is idle would give a slow and a
- * fast writer different labels for the same input.
+ * Holds rows until their articles are complete, and returns them in file order as {@link RowInContext}. An article may
+ * lack some paragraphs, but its rows fail if their order is unclear. Not thread-safe.
  */
 final class ContextBuffer {
     /** The estimated memory of a row besides its values, in chars. */
     private static final int OVERHEAD = 200;
 
     private final long capacity;
-    private final boolean inOrder;
-    private final boolean writerWaits;
     private final String file;
-    private final Notices notices;
     private final ArticleRows articles;
     private final Deque<Slot> slots = new ArrayDeque<>();
 
@@ -60,13 +54,10 @@ final class ContextBuffer {
     }
 
     /** Creates a buffer for {@code capacity} chars; {@code file} is for messages. */
-    ContextBuffer(long capacity, ReadOptions options, boolean writerWaits, String file, Notices notices) {
+    ContextBuffer(long capacity, ReadOptions options, String file) {
         this.capacity = capacity;
-        this.inOrder = options.paragraph().isEmpty();
-        this.writerWaits = writerWaits;
         this.file = file;
-        this.notices = notices;
-        this.articles = new ArticleRows(Long.MAX_VALUE, options.largestRecord(), inOrder);
+        this.articles = new ArticleRows(Long.MAX_VALUE, options.largestRecord()).allowingGaps();
     }
 
     /** Adds the record that a reader has just returned, with its document as a separate text. */
@@ -76,11 +67,7 @@ final class ContextBuffer {
         Slot slot = new Slot(record, document, chars + OVERHEAD);
         slots.add(slot);
         size += slot.size;
-        boolean hasPlace = inOrder || !record.text(Field.PARAGRAPH).isBlank();
-        boolean isParagraph = reader.inArticles() && hasPlace;
-        if (isParagraph && writerWaits) {
-            notices.add(RowInContext.PIPED, file + ":" + record.line());
-        } else if (isParagraph) {
+        if (reader.inArticles() && !record.text(Field.PARAGRAPH).isBlank()) {
             slot.waits = true;
             articles.add(record);
             lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
@@ -121,9 +108,12 @@ final class ContextBuffer {
                     .toList();
             join(rows.article(), inFileOrder.get(0), paragraphs);
         } catch (MalformedDataException e) {
-            notices.add(
-                    "the rows of this article are read as separate texts",
-                    file + ":" + e.line() + ": " + e.getMessage());
+            String reason = file + ":" + e.line() + ": " + e.getMessage();
+            for (Slot slot : inFileOrder) {
+                if (slot.document instanceof Document.Text row) {
+                    slot.document = RemovedRecord.asFailure(row, reason);
+                }
+            }
         }
     }
 

@@ -66,12 +66,9 @@ public final class DocumentReaders {
         boolean direct = pipe && uncompressed && !encoding.isTranscoded();
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
         FieldMarkup markup = new FieldMarkup(options.markdown());
-        RecordOptions how = markup.configure(
-                options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined()));
-        boolean binary = format == Format.XLSX || format == Format.PARQUET;
-        boolean writerWaits = options.interactive() && pipe && uncompressed && !binary;
-        Function<DataReader, Records> records = reader -> new Records(
-                reader.withBlankRows(options.blankRows()), markup, name, partition, format, options, writerWaits);
+        RecordOptions how = markup.configure(options.ofRecords(InputFiles.shown(name), false));
+        Function<DataReader, Records> records = reader ->
+                new Records(reader.withBlankRows(options.blankRows()), markup, name, partition, format, options);
         return switch (format) {
             case TEXT, HTML, XML, MHTML, DOCX -> new FileArticles(in, source, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);

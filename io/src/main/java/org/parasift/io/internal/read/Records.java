@@ -29,12 +29,14 @@ import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
 
 /**
- * Converts table rows and JSON objects to documents. Rows with article and paragraph columns are grouped into articles; otherwise
+ * Converts table rows and JSON objects to documents. Rows that name their article are grouped into articles; otherwise
  * each record is a separate text.
  */
 final class Records extends DocumentReader {
     /** The number of chars buffered to group rows into articles, reduced for small heaps. */
     private static final long HELD = Math.min(16L << 20, Runtime.getRuntime().maxMemory() / 32);
+
+    private static final int LONGEST_ID = 300;
 
     private final DataReader reader;
     private final FieldMarkup markup;
@@ -63,27 +65,20 @@ final class Records extends DocumentReader {
     private long position;
     private String lastArticle = "";
 
-    /**
-     * Wraps a reader of JSON or of a table in the given format, which converts HTML with {@code markup}.
-     *
-     * @param writerWaits whether the next row may arrive only after this one has been answered
-     */
+    /** Wraps a reader of JSON or of a table in the given format, which converts HTML with {@code markup}. */
     Records(
             DataReader reader,
             FieldMarkup markup,
             String name,
             Partition partition,
             Format format,
-            ReadOptions options,
-            boolean writerWaits) {
+            ReadOptions options) {
         super(reader, name, options, reader.notices());
         this.reader = reader;
         this.markup = markup;
         this.articles = emptyArticles(options);
         this.format = format;
-        this.context = options.rowsInContext()
-                ? new ContextBuffer(HELD, options, writerWaits, InputFiles.shown(name), notices)
-                : null;
+        this.context = options.rowsInContext() ? new ContextBuffer(HELD, options, InputFiles.shown(name)) : null;
         boolean partitioned = format == Format.PARQUET || !partition.columns().isEmpty();
         this.idPrefix = (partitioned ? partition.folders() : "") + InputFiles.id(name) + ":";
         if (partitioned && format != Format.PARQUET) {
@@ -92,8 +87,7 @@ final class Records extends DocumentReader {
     }
 
     private static ArticleRows emptyArticles(ReadOptions options) {
-        return new ArticleRows(
-                HELD, options.largestRecord(), options.paragraph().isEmpty());
+        return new ArticleRows(HELD, options.largestRecord());
     }
 
     @Override
@@ -140,12 +134,19 @@ final class Records extends DocumentReader {
 
     private void hold(DataRecord record) {
         lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
-        reader.row().ifPresent(row -> {
+        reader.row().or(() -> brokenLine(record)).ifPresent(row -> {
             heldRows.computeIfAbsent(lastArticle, key -> new ArrayList<>())
                     .add(new HeldRow(record, row.at(position++)));
             heldSources.add(row.source());
             heldBytes += row.size();
         });
+    }
+
+    /** Returns an empty row with the bytes of unreadable JSON, so that its article can be restored. */
+    private static Optional<TableRow> brokenLine(DataRecord record) {
+        String bytes = new String(Base64.getDecoder().decode(record.source()), StandardCharsets.ISO_8859_1);
+        return Optional.of(TableRow.of(Map.of("text", "")).withSource(bytes))
+                .filter(row -> !record.wrong().isEmpty());
     }
 
     private Document text(DataRecord record) {
@@ -195,7 +196,7 @@ final class Records extends DocumentReader {
     }
 
     private Document article(ArticleRows.Rows rows) {
-        String id = rows.article().isEmpty() ? idPrefix + rows.line() : rows.article();
+        String id = isId(rows.article()) ? rows.article() : idPrefix + rows.line();
         List<HeldRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), List.of());
         List<TableRow> table = new ArrayList<>();
         for (HeldRow held : own) {
@@ -225,6 +226,13 @@ final class Records extends DocumentReader {
                 ? new Document.Failed(
                         id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", "", table)
                 : new Document.Text(id, Article.of(id, paragraphs), origin(Optional.empty(), table, order));
+    }
+
+    /** Returns false for the whole text of an article, by which some tables name it beside each sentence. */
+    private static boolean isId(String article) {
+        return !article.isEmpty()
+                && article.indexOf('\n') < 0
+                && (article.length() <= LONGEST_ID || article.indexOf(' ') < 0);
     }
 
     @Override

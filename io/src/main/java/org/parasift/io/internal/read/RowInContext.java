@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.io.document.Document;
 import org.parasift.text.Article;
-import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
 
 /**
@@ -15,16 +14,6 @@ import org.parasift.train.io.TableRow;
  * @param paragraph the index of the row's paragraph
  */
 public record RowInContext(Document.Text row, Document.Text article, int paragraph) {
-    /** The warning for paragraph rows that stay separate because of {@code ReadOptions.interactive}. */
-    static final String PIPED = "paragraph rows from a pipe are answered at once, without the context of their article,"
-            + " so the labels may differ from those of a file (for the context, name a file, or add -o FILE or"
-            + " --article-column)";
-
-    /** Returns whether a reader has warned that rows from a pipe lack their context. */
-    public static boolean anyPiped(Notices notices) {
-        return notices.lines().stream().anyMatch(line -> line.endsWith(PIPED));
-    }
-
     /** Reverses {@link #toDocument}. Returns empty for a separate text. */
     public static Optional<RowInContext> of(Document.Text text) {
         Document.Origin origin = text.origin();

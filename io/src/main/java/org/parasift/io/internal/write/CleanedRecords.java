@@ -3,6 +3,7 @@ package org.parasift.io.internal.write;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,6 +26,7 @@ public final class CleanedRecords {
     private final boolean writesHeadings;
     private final List<ResultColumn> columns;
     private final @Nullable CleanedTable table;
+    private final RowOrder order = new RowOrder();
 
     /** The output for one record, and its log line if one was requested. */
     public record Entry(String text, String log) {}
@@ -77,6 +79,15 @@ public final class CleanedRecords {
         return table != null;
     }
 
+    /** Returns whether this record must, as paragraph rows do, which may wait for those of another article. */
+    public boolean isSequential(Document document) {
+        return isSequential() || writesJsonRows(document);
+    }
+
+    private boolean writesJsonRows(Document document) {
+        return json && JsonParagraphRows.holds(document);
+    }
+
     /** Formats an article; {@code file} is its name in the output folder, or empty. */
     public Entry of(Document.Text text, CleanedArticle result, String file) {
         return of(text, result, file, Optional.empty());
@@ -86,6 +97,9 @@ public final class CleanedRecords {
     public Entry of(Document.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
         if (table != null) {
             return rows(table, text, result, file, duplicateOf);
+        }
+        if (writesJsonRows(text)) {
+            return jsonRows(text, result, file, duplicateOf);
         }
         if (omits(result)) {
             return options.logged
@@ -115,8 +129,27 @@ public final class CleanedRecords {
         return new Entry(output, RemovedRecord.withChecksums(log, output, RemovedRecord.original(text, json)));
     }
 
+    private Entry jsonRows(Document.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
+        List<TableRow> rows = text.origin().rows();
+        List<String> lines = omits(result)
+                ? Collections.nCopies(rows.size(), "")
+                : JsonParagraphRows.cleaned(text, result, duplicateOf);
+        String output = file.isEmpty() ? order.addAll(rows, lines) : String.join("", lines);
+        if (!options.logged) {
+            return new Entry(output, "");
+        }
+        int kept = text.cleanedText(result).length();
+        String log = RemovedRecord.line(text, result.removed(), kept, file, true);
+        return checked(output, JsonParagraphRows.withLines(log, output, omits(result)), text);
+    }
+
     /** Formats a record that could not be read. Table rows are passed through, and any other record gets a row too. */
     public Entry of(Document.Failed failure) {
+        if (writesJsonRows(failure)) {
+            String output = order.addAll(failure.rows(), JsonParagraphRows.failed(failure));
+            String log = options.logged ? RemovedRecord.failed(failure, true) : "";
+            return new Entry(output, options.logged ? JsonParagraphRows.withLines(log, output, false) : "");
+        }
         if (table == null) {
             return new Entry(
                     json ? JsonRecords.failed(failure.id(), failure.reason()) : "",
@@ -126,7 +159,7 @@ public final class CleanedRecords {
         String head = table.begin(failure, failure.rows());
         StringBuilder out = new StringBuilder(head);
         for (TableRow row : failure.rows()) {
-            out.append(table.inOrder(row, table.line(row, results, failure.id())));
+            out.append(order.add(row, table.line(row, results, failure.id())));
         }
         if (failure.rows().isEmpty()) {
             out.append(table.failed(failure.id(), FailedFields.cells(failure), results));
@@ -152,17 +185,19 @@ public final class CleanedRecords {
 
     /** Skips a record that an interrupted run wrote. It is cleaned again only if some of its rows were still waiting. */
     public void skip(Document document, Function<Document.Text, CleanedArticle> cleaner) {
-        if (table == null) {
+        if (!isSequential(document)) {
             return;
         }
         List<TableRow> rows = CleanedTable.rows(document);
         if (document instanceof Document.Failed failure) {
             of(failure);
-        } else if (document instanceof Document.Text text && table.wouldWait(rows)) {
+        } else if (document instanceof Document.Text text && order.wouldWait(rows)) {
             of(text, cleaner.apply(text), "");
         } else {
-            table.begin(document, rows);
-            rows.forEach(row -> table.inOrder(row, ""));
+            if (table != null) {
+                table.begin(document, rows);
+            }
+            rows.forEach(row -> order.add(row, ""));
         }
     }
 
@@ -178,7 +213,7 @@ public final class CleanedRecords {
                 : header.or(table::headerOfPlaceholders)
                                 .map(names -> table.begin(names, false))
                                 .orElse("")
-                        + table.flush();
+                        + order.flush();
         String log = text.isEmpty()
                 ? RemovedRecord.blank(trailing)
                 : new JsonWriter().put("before", trailing).put("written", text.length()) + "\n";
@@ -198,7 +233,7 @@ public final class CleanedRecords {
         for (int i = 0; i < rows.size(); i++) {
             String cell = paragraphs.isEmpty() ? rest : paragraphCell(rows.get(i), paragraphs.get(i), result);
             String line = omits(result) ? "" : into.line(rows.get(i), cell, results, where);
-            out.append(file.isEmpty() ? into.inOrder(rows.get(i), line) : line);
+            out.append(file.isEmpty() ? order.add(rows.get(i), line) : line);
         }
         if (!options.logged) {
             return new Entry(out.toString(), "");
@@ -248,7 +283,7 @@ public final class CleanedRecords {
     }
 
     /** Returns the text cell of a row that holds one paragraph, or null if it is unchanged. A blank row has the index -1. */
-    private static @Nullable String paragraphCell(TableRow row, int paragraph, CleanedArticle result) {
+    static @Nullable String paragraphCell(TableRow row, int paragraph, CleanedArticle result) {
         if (paragraph < 0) {
             return null;
         }

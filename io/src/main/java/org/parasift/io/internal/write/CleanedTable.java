@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -56,11 +55,6 @@ final class CleanedTable {
 
     /** The columns in which those records have their text. */
     private final Set<String> textKeys = new HashSet<>();
-
-    /** Lines that wait for an earlier row of another article, by position. */
-    private final NavigableMap<Long, String> waiting = new TreeMap<>();
-
-    private long next;
 
     /** Whether any record has a row but no bytes of its own, as those of a workbook or an HTML export do. */
     private boolean hasConverted;
@@ -128,36 +122,6 @@ final class CleanedTable {
      */
     boolean isRestoredAsTable() {
         return hasConverted;
-    }
-
-    /** Returns the lines that can be written now that this row is done, so that interleaved articles keep their order. */
-    String inOrder(TableRow row, String line) {
-        if (row.position() <= 0) {
-            String rest = flush();
-            next = row.position() + 1;
-            return rest + line;
-        }
-        waiting.put(row.position(), line);
-        StringBuilder ready = new StringBuilder();
-        while (!waiting.isEmpty() && waiting.firstKey() <= next) {
-            next = Math.max(next, waiting.firstKey() + 1);
-            ready.append(waiting.pollFirstEntry().getValue());
-        }
-        return ready.toString();
-    }
-
-    /** Returns all waiting lines. */
-    String flush() {
-        String rest = String.join("", waiting.values());
-        waiting.clear();
-        return rest;
-    }
-
-    /** Returns whether some of these rows, which come next, would have to wait. */
-    boolean wouldWait(List<TableRow> rows) {
-        long first = rows.isEmpty() ? -1 : rows.get(0).position();
-        return first >= 0
-                && ((first != 0 && first != next) || rows.get(rows.size() - 1).position() != first + rows.size() - 1);
     }
 
     /** Returns the header line if these are the first rows, and otherwise an empty string. */

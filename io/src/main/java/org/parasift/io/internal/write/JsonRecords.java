@@ -17,6 +17,7 @@ import org.parasift.train.io.TableRow;
 /** Formats records as JSONL. Input fields are unchanged, and all results go into the field {@code parasift}. */
 public final class JsonRecords {
     private static final String OURS = EarlierResult.MEMBER;
+    private static final String ROWS = "rows";
 
     private JsonRecords() {}
 
@@ -48,8 +49,13 @@ public final class JsonRecords {
 
     /** Formats a cleaned record with its results. */
     static String cleaned(Document.Text document, String text, CleanedArticle result, Optional<String> duplicateOf) {
+        return done(document, Optional.of(text), results(document, result, duplicateOf));
+    }
+
+    /** Returns the results of cleaning a record. */
+    static JsonWriter results(Document.Text document, CleanedArticle result, Optional<String> duplicateOf) {
         JsonWriter ours = withArticleResult(ok(document).put("removed", Removals.count(result)), result);
-        return done(document, Optional.of(text), withDuplicate(ours, duplicateOf));
+        return withDuplicate(ours, duplicateOf);
     }
 
     /** Formats a record that was only compared with the earlier ones, without its text. */
@@ -67,7 +73,7 @@ public final class JsonRecords {
                 .json()
                 .map(json -> json.line() + "\n")
                 .orElseGet(() -> CleanedTable.rows(document).stream()
-                        .map(row -> of(row) + "\n")
+                        .map(row -> row.json().map(JsonObject::line).orElseGet(() -> of(row)) + "\n")
                         .collect(Collectors.joining()));
     }
 
@@ -84,8 +90,7 @@ public final class JsonRecords {
         members.putIfAbsent("id", JsonObject.quote(document.id()));
         text.ifPresent(cleaned -> members.computeIfAbsent("text", key -> JsonObject.quote(cleaned)));
         if (paragraphs) {
-            List<String> objects = rows.stream().map(JsonRecords::withoutText).toList();
-            members.put("rows", objects.toString());
+            members.put(ROWS, withoutTexts(rows));
         }
         String displaced = members.put(OURS, ours.toString());
         if (displaced != null) {
@@ -113,6 +118,15 @@ public final class JsonRecords {
         return members;
     }
 
+    /** Formats the rows of an article as an object that lists their columns besides the text. */
+    public static String ofParagraphs(List<TableRow> rows) {
+        return object(Map.of(ROWS, withoutTexts(rows)));
+    }
+
+    private static String withoutTexts(List<TableRow> rows) {
+        return rows.stream().map(JsonRecords::withoutText).toList().toString();
+    }
+
     private static String withoutText(TableRow row) {
         Map<String, String> members = members(row, Optional.of(""));
         members.remove(row.header().keys().get(row.header().text()));
@@ -127,7 +141,10 @@ public final class JsonRecords {
 
     /** Formats a record that could not be processed. */
     public static String failed(String id, String reason) {
-        JsonWriter ours = new JsonWriter().put("id", id).put("status", "error").put("reason", reason);
-        return new JsonWriter().put("id", id).putJson(OURS, ours.toString()) + "\n";
+        return new JsonWriter().put("id", id).putJson(OURS, error(id, reason).toString()) + "\n";
+    }
+
+    static JsonWriter error(String id, String reason) {
+        return new JsonWriter().put("id", id).put("status", "error").put("reason", reason);
     }
 }

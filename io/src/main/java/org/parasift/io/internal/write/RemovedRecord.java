@@ -39,6 +39,8 @@ import org.parasift.train.io.TableRow;
  * text in it, and {@code results} the added columns; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
  * replaced {@code parasift} field. {@code incomplete} marks a {@code source} that lacks an oversized row.
  *
+ * <p>An article of JSON paragraph rows has {@code source}, and {@code lines} counts the lines of output that belong to it.
+ *
  * <p>{@code crc32c} has the checksums of the record's output and of its original. In text output, {@code gap} counts the line
  * breaks that were added before the text, and {@code unmarked} says that its byte order mark was left out. {@link
  * RemovalLog} adds {@code inPlace}.
@@ -151,7 +153,7 @@ public final class RemovedRecord {
         return sum.getValue();
     }
 
-    private static String with(String line, JsonWriter fields) {
+    static String with(String line, JsonWriter fields) {
         return line.substring(0, line.lastIndexOf('}')) + ", "
                 + fields.toString().substring(1) + "\n";
     }

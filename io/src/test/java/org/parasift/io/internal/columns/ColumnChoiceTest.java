@@ -108,12 +108,12 @@ class ColumnChoiceTest {
     }
 
     @Test
-    void filesThatDisagreeKeepTheDefaultNames() {
+    void filesThatDisagreeShareNoChoice() {
         List<TableSource> files =
                 List.of(source("a.csv", "text,body\n,Talks resume today"), source("b.csv", "text\nAll is well"));
         SharedChoice choice = SharedChoice.of(files, new ColumnRequest(UNLABELLED, Set.of(), Map.of()));
         assertThat(choice.changes()).isEmpty();
-        assertThat(choice.notes()).singleElement().asString().contains("a.csv and b.csv", "--text-column 'body'");
+        assertThat(choice.isShared()).isFalse();
     }
 
     @Test
@@ -129,7 +129,6 @@ class ColumnChoiceTest {
     @CsvSource(delimiter = '|', textBlock = """
             article,text           | aPART,TEXT     | true
             article,sentence       | Story PART,TEXT | true
-            article,text           | aROW,TEXT      | false
             article,paragraph,text | aPART,ROW,TEXT | false
             """)
     void aNamedArticleColumnWithoutNumbersMeansFileOrder(String header, String row, boolean inOrder) {

@@ -12,7 +12,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
 
-/** The library reads the column that has the name, and warns if it holds no texts. */
+/** A column that was chosen by its name alone causes a warning if it holds no texts. */
 class TextCheckTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -35,6 +35,7 @@ class TextCheckTest {
                 "",
                 ReadOptions.DEFAULT.withEmptyRows(true),
                 any -> new ByteArrayInputStream(file.toString().getBytes(UTF_8)))) {
+            documents.selectingColumns(ColumnSelector.BY_NAME);
             assertThat(documents).toIterable().hasSize(rows).hasOnlyElementsOfType(Document.Text.class);
             assertThat(documents.notices().lines())
                     .filteredOn(line -> line.contains(" holds ") || line.contains(" is empty"))

@@ -1,0 +1,122 @@
+package org.parasift.io.internal.columns;
+
+import static org.parasift.train.io.MalformedDataException.quote;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.read.InputFiles;
+import org.parasift.train.io.LookAhead;
+
+/**
+ * Gives a stream the text column that the same bytes would have as a file.
+ *
+ * <p>If the first record shows that another column probably holds the texts, the choice waits for the sample of a file. Otherwise
+ * the first record decides, so that a client can wait for each answer, and reading fails if the sample contradicts it.
+ */
+public final class StreamColumns {
+    private StreamColumns() {}
+
+    /**
+     * Examines the start of a stream.
+     *
+     * @param choose receives what the columns are to be chosen from, which cannot be read afterwards
+     * @return the whole stream
+     */
+    public static InputStream open(
+            String name, InputStream bytes, ReadOptions options, ColumnRequest request, Consumer<TableSource> choose)
+            throws IOException {
+        String shown = InputFiles.shown(name);
+        boolean mayHaveHeader = !request.isNumbered() && !options.format().equals(Optional.of(Format.JSONL));
+        LookAhead start = StreamStart.of(bytes, mayHaveHeader);
+        if (TableSource.isBinary(start.head())) {
+            return throughFile(shown, start, options, choose);
+        }
+        TableSource arrived = of(shown, start.head(), options).asStreamStart();
+        ColumnChoice early = ColumnChoice.of(arrived, request);
+        if (early.needsMoreRows()) {
+            LookAhead sample = new LookAhead(start, TableSource.HEAD, true);
+            choose.accept(of(shown, sample.head(), options));
+            return sample;
+        }
+        choose.accept(arrived);
+        return early.isFinal() ? start : new Verified(start, early, options, request);
+    }
+
+    private static TableSource of(String name, byte[] head, ReadOptions options) {
+        return InputTables.of(name, () -> new ByteArrayInputStream(head), options);
+    }
+
+    /** A workbook or Parquet file can be examined only as a whole. */
+    private static InputStream throughFile(
+            String name, InputStream bytes, ReadOptions options, Consumer<TableSource> choose) throws IOException {
+        Path copy = Files.createTempFile("parasift-", ".table");
+        try (bytes) {
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                bytes.transferTo(out);
+            }
+            choose.accept(InputTables.of(name, () -> Files.newInputStream(copy), options));
+            return Files.newInputStream(copy, StandardOpenOption.DELETE_ON_CLOSE);
+        } catch (IOException | RuntimeException e) {
+            Files.deleteIfExists(copy);
+            throw e;
+        }
+    }
+
+    /** Collects the sample as it is read, and fails if it calls for another text column than the first record did. */
+    private static final class Verified extends FilterInputStream {
+        private final ColumnChoice early;
+        private final ReadOptions options;
+        private final ColumnRequest request;
+        private @Nullable ByteArrayOutputStream sample = new ByteArrayOutputStream();
+
+        Verified(InputStream in, ColumnChoice early, ReadOptions options, ColumnRequest request) {
+            super(in);
+            this.early = early;
+            this.options = options;
+            this.request = request;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        }
+
+        @Override
+        public int read(byte[] into, int from, int length) throws IOException {
+            int read = in.read(into, from, length);
+            ByteArrayOutputStream held = sample;
+            if (held != null) {
+                held.write(into, from, Math.max(0, read));
+                if (read < 0 || held.size() >= TableSource.HEAD) {
+                    sample = null;
+                    verify(ColumnChoice.of(of(early.fileName(), held.toByteArray(), options), request));
+                }
+            }
+            return read;
+        }
+
+        private void verify(ColumnChoice full) throws IOException {
+            if (!full.replacement().equals(early.replacement())) {
+                String column = full.replacement()
+                        .map(name -> "are in " + quote(name))
+                        .orElseGet(
+                                () -> "are not in " + quote(early.replacement().orElseThrow()));
+                throw new IOException("the texts " + column + ", which the first record did not show, so the results"
+                        + " so far are wrong (expected --text-column with the name of their column)");
+            }
+        }
+    }
+}
