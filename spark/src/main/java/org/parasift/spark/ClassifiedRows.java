@@ -46,7 +46,7 @@ final class ClassifiedRows {
                 : ((Document.Failed) document).reason();
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
-            results = classifier.classify(text);
+            results = classifier.classify(text, report.outcomes::count);
             report.sites.add(text.templateSiteSupplier(), templateSites);
         } else {
             report.fail(wrong);

@@ -22,7 +22,6 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.RescueOptions;
-import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.LearningSummary;
 import org.parasift.cli.internal.MarkdownOption;
 import org.parasift.cli.internal.TemplateCoverage;
@@ -52,7 +51,7 @@ import picocli.CommandLine.Spec;
         footer = """
                 Writes one row per record: id, text, the other input columns, paragraphs (index, start, end, label, \
                 probability, decision), cleaned, removed, outcome, status, reason, the topic and page metadata. A \
-                record that cannot be processed has the status error.
+                record that cannot be processed has the status error, and the exit code is then 1.
 
                 Examples:
                   ./parasift spark crawl/ classified/
@@ -187,7 +186,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
             Model read = readModel(spark);
             MarkupChoice pages = markup.read(model, read);
             articles.readFor(read);
-            DropLabels.warning(read).ifPresent(warning -> console.complain(model.shown() + ": " + warning));
+            model.cleaningRefusal().ifPresent(message -> {
+                throw new NoModelException(message);
+            });
             if (skipOffTopic && read.judgesSubject() && read.topicModel().isEmpty()) {
                 throw new NoModelException(
                         model.shown() + ": --skip-off-topic requires a topic model (use the built-in model)");
@@ -251,6 +252,10 @@ public final class ClassifyCorpus implements Callable<Integer> {
                 requested,
                 same -> same,
                 console);
+        if (!columns.isShared()) {
+            throw new IOException("the files need different columns (expected a separate run for each kind of file,"
+                    + " or --text-column)");
+        }
         ReadOptions options = columns.forFiles();
         String command = (options + " " + partSize + " " + learnTemplates + " " + to + " "
                         + ModelOption.fingerprint(read) + pages.text() + rescue.text() + wholeLines.text()
@@ -285,13 +290,16 @@ public final class ClassifyCorpus implements Callable<Integer> {
         TaskReport report = run.run(files, partSize > 0 ? partSize : Slice.size(files), learning, command);
         console.tell(report.notices, report.replaced);
         report.reasons.forEach(console::complain);
+        report.outcomes.messages(read, skipOffTopic).forEach(console::complain);
         coverage.warn(report.sites, console);
         console.counts().add(report.records);
         report.failed.forEach(console.counts()::fail);
         RescueOptions.tellUnmatched(rescue, console, report.rescuedIds);
         console.counts()
                 .tell(skipOffTopic ? "; " + Figures.count(report.skipped, "off-topic article") + " left out" : "");
-        return report.failed.isEmpty() || !articles.strict() ? ExitCode.DONE : ExitCode.BAD_INPUT;
+        return report.failed.isEmpty() || (articles.lenient() && !articles.strict())
+                ? ExitCode.DONE
+                : ExitCode.BAD_INPUT;
     }
 
     static void requireVersion(String version) throws IOException {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.write.Rescue;
 
 /** Classifies a corpus batch by batch, from the driver. */
@@ -37,7 +38,7 @@ final class CorpusRun {
     /** The slices per core in a batch. Fewer lose less work on interruption, and more need fewer jobs. */
     private static final int SLICES_A_CORE = 8;
 
-    private static final String PLAN = "parasift spark 2";
+    private static final String PLAN = "parasift spark 3";
 
     private final SparkSession spark;
     private final JavaSparkContext context;
@@ -90,7 +91,8 @@ final class CorpusRun {
         boolean lines = !parquet && options.format().orElse(Format.JSONL) == Format.JSONL;
         Map<String, List<Slice>> cuts = lines ? LineCuts.cut(files, size, reader, context) : Map.of();
         List<Slice> slices = Slice.of(files, size, cuts);
-        ParquetCorpus tables = parquet ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
+        ParquetCorpus tables =
+                parquet && hasSeparateTexts(files) ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
         String[] plan = plan(command, slices, tables);
         if (rejects != null && !rejects.isComplete(command)) {
             rejects.requireSame(command, rejects.plan().isEmpty() ? command : rejects.plan());
@@ -120,6 +122,19 @@ final class CorpusRun {
         }
         output.complete(command);
         return all;
+    }
+
+    /** Spark's own reader would divide the rows of an article between tasks, so Parasift's reads those. */
+    private boolean hasSeparateTexts(List<CorpusFile> files) {
+        List<String> first = files.stream()
+                .limit(InputTables.PER_FOLDER)
+                .map(CorpusFile::name)
+                .toList();
+        return options.article().isEmpty()
+                || context.parallelize(List.of(Slice.whole(first)), 1)
+                        .map(Slice::files)
+                        .map(reader::hasSeparateTexts)
+                        .first();
     }
 
     /** Finds the ids from {@code --keep-ids} in the output, which includes the batches of an interrupted run. */

@@ -21,7 +21,7 @@ import org.apache.spark.api.java.JavaSparkContext;
 
 /**
  * Finds where a large file can be split: at the start of a line that is a complete JSON object, provided that the first line is one
- * too. Other files are read by one task each, because a table or array cannot be read from the middle.
+ * too. Other files are read by one task each, because a table, an array or the paragraph rows of articles cannot be read from the middle.
  */
 final class LineCuts {
     /** Files are never split before a longer line. */
@@ -40,7 +40,7 @@ final class LineCuts {
     /**
      * The result of scanning a range.
      *
-     * @param start the offset of the first line that starts in it; -1 if there is none or it is not a complete object
+     * @param start the offset of the first line that starts in it; -1 if there is none or the file cannot be cut there
      * @param lines the number of lines that end in it
      */
     @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
@@ -122,7 +122,11 @@ final class LineCuts {
                 at += read;
             }
         }
-        return new Found(start >= 0 && start < stretch.to && isObject(reader, stretch.file, start) ? start : -1, lines);
+        boolean canCut = start >= 0
+                && start < stretch.to
+                && isObject(reader, stretch.file, start)
+                && (start > 0 || reader.hasSeparateTexts(List.of(stretch.file)));
+        return new Found(canCut ? start : -1, lines);
     }
 
     /** Returns whether a line is a complete object. */

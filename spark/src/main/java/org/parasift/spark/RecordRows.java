@@ -51,7 +51,7 @@ final class RecordRows {
                     return SliceReader.stream(documents)
                             .map(document -> {
                                 if (document instanceof Document.Text text
-                                        && !List.of(Format.JSONL, Format.XLSX, Format.XML)
+                                        && !List.of(Format.JSONL, Format.XLSX, Format.PARQUET, Format.XML)
                                                 .contains(text.origin().format())) {
                                     SliceReader.close(documents);
                                 }
@@ -66,13 +66,16 @@ final class RecordRows {
     private static @Nullable String members(Document document) {
         if (document instanceof Document.Text text) {
             Document.Origin origin = text.origin();
-            return origin.rows().size() == 1 && origin.paragraphs().isEmpty()
+            if (!origin.paragraphs().isEmpty()) {
+                return JsonRecords.ofParagraphs(origin.rows());
+            }
+            return origin.rows().size() == 1
                     ? JsonRecords.of(origin.rows().get(0))
                     : origin.json().map(RecordRows::strict).orElse(null);
         }
         List<TableRow> rows = ((Document.Failed) document).rows();
-        if (rows.size() == 1) {
-            return JsonRecords.of(rows.get(0));
+        if (!rows.isEmpty()) {
+            return rows.get(0).position() < 0 ? JsonRecords.of(rows.get(0)) : JsonRecords.ofParagraphs(rows);
         }
         String source = ((Document.Failed) document).source();
         String line = new String(Base64.getDecoder().decode(source), StandardCharsets.UTF_8).strip();

@@ -130,9 +130,10 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
         return taken.contains(name) ? PREFIX + name : name;
     }
 
-    /** Returns the values of {@link #COLUMNS} for a record. */
-    Object[] classify(Document.Text document) {
+    /** Returns the values of {@link #COLUMNS} for a record, and passes on its result. */
+    Object[] classify(Document.Text document, Consumer<CleanedArticle> results) {
         CleanedArticle result = document.clean(cleaner);
+        results.accept(result);
         return values(result, document.cleanedText(result), document.origin().markup());
     }
 

@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.regex.Matcher;
@@ -24,6 +26,7 @@ import org.apache.spark.util.TaskCompletionListener;
 import org.parasift.io.Documents;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnSelector;
+import org.parasift.io.internal.columns.InputTables;
 
 /** Opens slices on an executor with the command line's readers. */
 final class SliceReader implements Serializable {
@@ -60,15 +63,26 @@ final class SliceReader implements Serializable {
 
     /** Streams the records of a slice. They are closed when the task ends. */
     Documents records(Slice slice) {
+        // Only files of separate texts are split, and a part must not decide otherwise.
+        ReadOptions own = slice.isPart() ? options.withArticle("") : options;
         Documents documents = Documents.of(
-                slice.files(),
-                above,
-                options.fromLine(slice.firstLine()),
-                name -> open(name, slice.from(), slice.to()));
+                slice.files(), above, own.fromLine(slice.firstLine()), name -> open(name, slice.from(), slice.to()));
         documents.selectingColumns(checksTexts ? ColumnSelector.BY_NAME : ColumnSelector.UNCHECKED);
         TaskCompletionListener close = context -> close(documents);
         TaskContext.get().addTaskCompletionListener(close);
         return documents;
+    }
+
+    /** Returns whether the first of some files that has records can be read in parts, which paragraph rows cannot. */
+    boolean hasSeparateTexts(List<String> files) {
+        for (String file : files) {
+            Optional<Boolean> answer = InputTables.of(file, () -> open(file, 0, Long.MAX_VALUE), options)
+                    .hasSeparateTexts(options);
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+        }
+        return true;
     }
 
     boolean checksTexts() {

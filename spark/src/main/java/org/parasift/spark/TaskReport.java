@@ -18,6 +18,7 @@ final class TaskReport implements Serializable {
 
     final Notices notices = new Notices();
     final SiteMatches sites = new SiteMatches();
+    final OutcomeCounts outcomes = new OutcomeCounts();
 
     /** The ids from {@code --keep-ids} that are in the output. Only the driver sets this and {@link #skipped}. */
     final ArrayList<String> rescuedIds = new ArrayList<>();
@@ -40,13 +41,14 @@ final class TaskReport implements Serializable {
         other.reasons.stream().limit(REASONS - reasons.size()).forEach(reasons::add);
         notices.addAll(other.notices);
         sites.addAll(other.sites);
+        outcomes.addAll(other.outcomes);
         records += other.records;
         replaced += other.replaced;
     }
 
-    /** A line with the number of records and the counts of their sites, and a line for each cause of failures. */
+    /** A line with the number of records, their outcomes and the counts of their sites, and a line for each cause of failures. */
     String counts() {
-        StringBuilder text = new StringBuilder().append(records).append(' ').append(sites.format());
+        StringBuilder text = new StringBuilder(records + " " + outcomes.format() + " " + sites.format());
         failed.forEach(
                 (cause, count) -> text.append('\n').append(count).append(' ').append(cause.replace('\n', ' ')));
         return text.toString();
@@ -55,12 +57,14 @@ final class TaskReport implements Serializable {
     /** Parses the output of {@link #counts}; an empty text gives an empty report. */
     static TaskReport ofCounts(String text) {
         TaskReport report = new TaskReport();
-        String[] lines = text.split("\n", -1);
-        String[] first = lines[0].split(" ", 2);
-        report.records = text.isEmpty() ? 0 : Long.parseLong(first[0]);
-        if (first.length > 1) { // earlier versions wrote only the number of records
-            report.sites.addAll(SiteMatches.parse(first[1]));
+        if (text.isEmpty()) {
+            return report;
         }
+        String[] lines = text.split("\n", -1);
+        String[] first = lines[0].split(" ", 3);
+        report.records = Long.parseLong(first[0]);
+        report.outcomes.addAll(OutcomeCounts.parse(first[1]));
+        report.sites.addAll(SiteMatches.parse(first[2]));
         for (int i = 1; i < lines.length; i++) {
             int blank = lines[i].indexOf(' ');
             report.failed.put(lines[i].substring(blank + 1), Long.parseLong(lines[i].substring(0, blank)));

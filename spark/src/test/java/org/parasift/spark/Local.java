@@ -43,23 +43,30 @@ final class Local {
 
     /** {@code parasift spark ARGS}. */
     static Run spark(Object... args) throws IOException {
-        return run(console -> ClassifyCorpus.run(console, strings(args)));
+        return run("", console -> ClassifyCorpus.run(console, strings(args)));
     }
 
     /** {@code parasift ARGS}, without Spark. */
     static Run parasift(Object... args) throws IOException {
-        return run(console -> Parasift.run(console, List.of(Verbs.verb(args[0].toString(), console)), strings(args)));
+        return piped("", args);
+    }
+
+    /** {@code parasift ARGS} with a text as standard input. */
+    static Run piped(String input, Object... args) throws IOException {
+        return run(
+                input,
+                console -> Parasift.run(console, List.of(Verbs.verb(args[0].toString(), console)), strings(args)));
     }
 
     private static String[] strings(Object... args) {
         return java.util.Arrays.stream(args).map(Object::toString).toArray(String[]::new);
     }
 
-    private static Run run(Function<Console, Integer> program) throws IOException {
+    private static Run run(String input, Function<Console, Integer> program) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console = new Console(
-                new ByteArrayInputStream(new byte[0]),
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
                 new RecordOutput(out, "standard output"),
                 err,
                 PROJECT,
