@@ -47,13 +47,10 @@ public abstract class BaseCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws IOException {
         Optional<String> misplaced = Hints.misplacedModel(spec, List.of());
+        check(misplaced.isEmpty(), misplaced.orElse(""));
         Optional<InputOptions> input = InputOptions.of(spec);
         if (input.isPresent()) {
-            // The model fails like any unreadable input, so "clean *" still cleans the other files.
-            misplaced.ifPresent(hint -> console.complain(hint + " (continuing with the built-in model)"));
             nestedOutputs.exclude(spec, input.get());
-        } else {
-            check(misplaced.isEmpty(), misplaced.orElse(""));
         }
         guard = checkFiles();
         Optional<MarkedOutput> unnamed = unnamedOutput();
