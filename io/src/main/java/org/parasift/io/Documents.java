@@ -57,7 +57,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     private final Notices notices;
     private ColumnSelector columns;
     private TextCheck texts = new TextCheck();
-    private String charsetAdvice = TextDecoder.ADVICE;
+    private boolean advisesJava;
 
     /** Opens files that are not on the default file system. */
     @FunctionalInterface
@@ -175,10 +175,16 @@ public final class Documents implements Iterator<Document>, Closeable {
         return this;
     }
 
-    /** Makes failures name the Java method that sets the charset, instead of the command's option. */
+    /** Makes failures name the Java methods that set the charset and the article, instead of the command's options. */
     Documents withJavaAdvice() {
-        charsetAdvice = "name the charset, as in ReadOptions.DEFAULT.withEncoding(Charset.forName(\"windows-1252\"))";
+        advisesJava = true;
         return this;
+    }
+
+    private static String inJavaTerms(String reason) {
+        String charset = "name the charset, as in ReadOptions.DEFAULT.withEncoding(Charset.forName(\"windows-1252\"))";
+        return reason.replace(TextDecoder.ADVICE, charset)
+                .replaceAll("--article-column (?:'([^']*)'|\"\")", "ReadOptions.withArticle(\"$1\")");
     }
 
     /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
@@ -201,12 +207,8 @@ public final class Documents implements Iterator<Document>, Closeable {
         }
         Document next = ahead;
         ahead = null;
-        return next instanceof Document.Failed failed
-                ? new Document.Failed(
-                        failed.id(),
-                        failed.reason().replace(TextDecoder.ADVICE, charsetAdvice),
-                        failed.source(),
-                        failed.rows())
+        return advisesJava && next instanceof Document.Failed failed
+                ? new Document.Failed(failed.id(), inJavaTerms(failed.reason()), failed.source(), failed.rows())
                 : next;
     }
 

@@ -104,6 +104,27 @@ class SameRecordsTest {
     }
 
     @Test
+    void ambiguousRowsFailInEveryFormatUntilAProgramDecides() throws IOException {
+        List<List<String>> table = List.of(
+                List.of("url", "text"),
+                List.of("u", "Talks resume"),
+                List.of("u", "Envoys met."),
+                List.of("u", "They left."));
+        for (Map.Entry<String, byte[]> file : unsplitFiles(table).entrySet()) {
+            try (Documents undecided = open(file, ReadOptions.DEFAULT);
+                    Documents joined = open(file, ReadOptions.DEFAULT.withArticle("url"));
+                    Documents separate = open(file, ReadOptions.DEFAULT.withArticle(""))) {
+                assertThat(describe(undecided))
+                        .singleElement()
+                        .asString()
+                        .contains("ReadOptions.withArticle(\"url\")", "ReadOptions.withArticle(\"\")");
+                assertThat(describe(joined)).containsExactly("u/[Talks resume, Envoys met., They left.]");
+                assertThat(describe(separate)).hasSize(3);
+            }
+        }
+    }
+
+    @Test
     void aTextColumnOfIdsIsReplacedUnlessItIsNamed(@TempDir Path folder) throws IOException {
         List<List<String>> table =
                 List.of(List.of("id", "text", "story"), List.of("a", "1001", "The envoys met again."));

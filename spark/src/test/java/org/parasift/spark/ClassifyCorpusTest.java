@@ -310,7 +310,7 @@ class ClassifyCorpusTest {
                 """.formatted("x".repeat(3000)));
         Path out = folder.resolve("out");
         Local.Run run = Local.spark(file, out, "--largest-record", "2k");
-        assertThat(run.code()).as("the rows say what is wrong").isZero();
+        assertThat(run.code()).isOne();
         assertThat(run.err()).contains("done      6 records read, 5 failed (");
         Map<String, String> reasons = new TreeMap<>();
         Dataset<Row> rows = Local.SPARK.read().parquet(out.toString());
@@ -325,8 +325,8 @@ class ClassifyCorpusTest {
         assertThat(reasons.get("number")).startsWith("error ").contains(":2: ");
         assertThat(reasons.get("half")).contains("half of a surrogate pair at char 7");
         assertThat(reasons.get("large")).contains("a record of more than 2048 bytes");
-        assertThat(Local.spark(file, folder.resolve("strict"), "--strict").code())
-                .isEqualTo(1);
+        assertThat(Local.spark(file, folder.resolve("lenient"), "--lenient").code())
+                .isZero();
     }
 
     @Test

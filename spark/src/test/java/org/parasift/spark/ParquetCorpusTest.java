@@ -47,7 +47,7 @@ class ParquetCorpusTest {
     /** The rows as text, sorted. */
     private List<String> judged(Path in, String... columns) throws Exception {
         Path out = folder.resolve("out " + in.getFileName());
-        Local.Run run = Local.spark(in, out);
+        Local.Run run = Local.spark(in, out, "--lenient");
         assertThat(run.code()).as(run.err()).isZero();
         return Local.SPARK.read().parquet(out.toString()).selectExpr(columns).toJSON().collectAsList().stream()
                 .sorted()
@@ -139,7 +139,7 @@ class ParquetCorpusTest {
         Local.Run spark = Local.spark(folder.resolve("in"), out, "--text-field", field);
         Local.Run local = Local.parasift("classify", folder.resolve("in/1.parquet"), "--text-field", field);
 
-        assertThat(spark.code()).as(spark.err()).isZero();
+        assertThat(spark.code()).as(spark.err()).isEqualTo(local.code());
         Row row = Local.SPARK.read().parquet(out.toString()).first();
         assertThat(row.<String>getAs("status")).as(spark.err()).isEqualTo("ok");
         assertThat(row.getString(1)).isEqualTo(one + "\n" + two);
@@ -224,7 +224,7 @@ class ParquetCorpusTest {
             Path out = folder.resolve("out" + options.length);
             Local.Run run = Local.spark(Stream.concat(Stream.of(folder.resolve("in"), out), Stream.of(options))
                     .toArray());
-            assertThat(run.code()).as(run.err()).isZero();
+            assertThat(run.code()).as(run.err()).isOne();
             assertThat(run.err())
                     .contains(file + ": a damaged Parquet file (200 of 300 rows can be read)")
                     .contains("done      202 records read, 1 failed (a damaged Parquet file)");

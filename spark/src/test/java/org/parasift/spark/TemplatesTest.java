@@ -221,7 +221,8 @@ class TemplatesTest {
         TaskReport report = new TaskReport();
         List.of("a.example", "", "Daily News").forEach(site -> report.sites.add(() -> site, Set.of("a.example")));
         assertThat(TaskReport.ofCounts(report.counts()).sites.format()).isEqualTo("1 1 daily news");
-        assertThat(TaskReport.ofCounts("7").records).isEqualTo(7);
+        report.records = 7;
+        assertThat(TaskReport.ofCounts(report.counts()).records).isEqualTo(7);
     }
 
     @Test

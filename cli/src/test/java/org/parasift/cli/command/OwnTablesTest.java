@@ -63,7 +63,7 @@ class OwnTablesTest {
         assertThat(refusal.err()).endsWith(" --text-column " + options + "\n");
         assertThat(model()).doesNotExist();
         runSuggestion(refusal);
-        assertModelReads(file);
+        assertModelReads(Files.writeString(file, Files.readString(file, StandardCharsets.ISO_8859_1))); // as UTF-8
     }
 
     @ParameterizedTest

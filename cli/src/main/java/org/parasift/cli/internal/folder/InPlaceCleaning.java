@@ -15,6 +15,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.io.TableRow;
 
 /** Decides whether cleaned output may replace its input: only if nothing but boilerplate would be lost. */
 public final class InPlaceCleaning {
@@ -103,6 +104,9 @@ public final class InPlaceCleaning {
 
     private static boolean isJsonAfter(Document.Origin origin, Predicate<String> before) {
         return origin.format() == Format.JSONL
-                && origin.json().filter(json -> before.test(json.before())).isPresent();
+                && origin.json()
+                        .or(() -> origin.rows().stream().findFirst().flatMap(TableRow::json))
+                        .filter(json -> before.test(json.before()))
+                        .isPresent();
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
@@ -35,6 +36,7 @@ class RoundTripTest {
         LINES("txt", "text", "jsonl", "csv"),
         CSV("csv", "csv", "tsv", "jsonl"),
         JSONL("jsonl", "jsonl", "json", "csv"),
+        JSON_PARAGRAPHS("jsonl", "jsonl", "json", "csv"),
         JSON("json", "json", "jsonl");
 
         final String suffix;
@@ -141,6 +143,7 @@ class RoundTripTest {
                         .collect(Collectors.joining("\n"));
             case CSV -> "n,text\n" + records("\n", article -> "1.50,\"" + article + "\"");
             case JSONL -> records("\n", RoundTripTest::object);
+            case JSON_PARAGRAPHS -> shuffledParagraphs();
             case JSON -> "[" + records(" ,\n ", RoundTripTest::object) + "]";
         };
         String file = (text + pick(List.of("", "\n"))).replace("\n", lineEnd);
@@ -149,6 +152,19 @@ class RoundTripTest {
             case 1 -> ("\uFEFF" + file).getBytes(UTF_16LE);
             default -> file.getBytes(UTF_8);
         };
+    }
+
+    private String shuffledParagraphs() {
+        List<String> rows = new ArrayList<>();
+        for (int article = 0; article < 3; article++) {
+            List<String> lines = article(article).lines().toList();
+            for (int i = 0; i < lines.size(); i++) {
+                rows.add("{\"doc_id\": " + article + ", \"paragraph\": " + i + ", \"text\":"
+                        + JsonObject.quote(lines.get(i)) + "}");
+            }
+        }
+        Collections.shuffle(rows, random);
+        return String.join("\n", rows);
     }
 
     private static String object(String article) {
