@@ -14,6 +14,7 @@ import scipy.sparse
 import sklearn.exceptions
 from sklearn.base import clone, is_classifier
 from sklearn.compose import ColumnTransformer
+from sklearn.metrics import accuracy_score
 from sklearn.model_selection import GridSearchCV, cross_val_score
 from sklearn.pipeline import Pipeline
 from sklearn.utils.validation import check_is_fitted
@@ -64,9 +65,17 @@ def test_it_predicts_one_label_per_text(fitted):
 
 def test_blank_and_missing_texts_keep_their_rows(fitted):
     probabilities = fitted.predict_proba(["", None, NEW[0], " \n"])
-    assert probabilities[0].tolist() == probabilities[1].tolist() == probabilities[3].tolist()
+    assert probabilities[0].tolist() == probabilities[1].tolist() == probabilities[3].tolist() == [1 / 3] * 3
+    assert fitted.predict(["", None, NEW[0], " \n"]).tolist() == ["", "", "sport", ""]
+    assert accuracy_score(["food", "sport"], fitted.predict(["", NEW[0]])) == 0.5
+    assert fitted.score(["", NEW[0]], ["food", "sport"]) == 0.5
     assert probabilities[2].argmax() == 2
     assert (fitted.predict([]).shape, fitted.predict_proba([]).shape) == ((0,), (0, 3))
+
+
+def test_a_blank_text_gets_none_among_numbers():
+    with TextClassifier(recipe="words").fit(TEXTS, [0] * 8 + [1] * 16) as classifier:
+        assert classifier.predict(["", TEXTS[0]]).tolist() == [None, 0]
 
 
 def test_score_is_the_weighted_accuracy(fitted):

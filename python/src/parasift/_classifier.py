@@ -40,8 +40,18 @@ class _Fitted:
     def predicted_indices(self, texts: Iterable[object]) -> list[list[int]]:
         indices = {name: index for index, name in enumerate(self.names)}
         if self.form == "single":
-            return [[indices[result["label"]]] for result in self.results(texts)]
+            return [[] if result["label"] is None else [indices[result["label"]]] for result in self.results(texts)]
         return [sorted(indices[name] for name in result["labels"]) for result in self.results(texts)]
+
+    def probabilities(self, result: dict[str, Any]) -> list[float]:
+        if self.form == "single" and result["label"] is None:
+            return [1 / len(self.names)] * len(self.names)
+        # The model lacks a class that had no training text.
+        return [result["probabilities"].get(name, 0.0) for name in self.names]
+
+    def no_label(self) -> str | None:
+        """Returns the label of a blank text. Among strings, scikit-learn's metrics accept only a string."""
+        return "" if all(isinstance(label, str) and label for label in self.classes) else None
 
 
 class TextClassifier:
@@ -132,21 +142,28 @@ class TextClassifier:
         return self._set_model(model.content, targets.form, targets.classes, names, summary)
 
     def predict(self, X: Iterable[str | None]) -> Any:
-        """Returns the labels of each text, in the form that fit was given. Blank texts get a prediction too."""
+        """Returns the labels of each text, in the form that fit was given.
+
+        A blank or missing text gets no label. In place of a single one, it has "" if the classes are strings, and
+        otherwise None.
+        """
         fitted = self._require_fitted()
         rows = fitted.predicted_indices(_texts(X))
-        if fitted.form == "single":
+        if fitted.form == "single" and all(rows):
             return _arrays.select(self.classes_, [index for [index] in rows])
+        if fitted.form == "single":
+            return _arrays.labels([fitted.classes[row[0]] if row else fitted.no_label() for row in rows])
         if fitted.form == "lists":
             return [[fitted.classes[index] for index in row] for row in rows]
         return _arrays.indicator(rows, len(fitted.classes))
 
     def predict_proba(self, X: Iterable[str | None]) -> Any:
-        """Returns a row per text with the probability of each class. With one label per text, a row sums to 1."""
+        """Returns a row per text with the probability of each class.
+
+        With one label per text, a row sums to 1, and that of a blank text favours no class.
+        """
         fitted = self._require_fitted()
-        results = fitted.results(_texts(X))
-        # The model lacks a class that had no training text.
-        rows = [[result["probabilities"].get(name, 0.0) for name in fitted.names] for result in results]
+        rows = [fitted.probabilities(result) for result in fitted.results(_texts(X))]
         return _arrays.matrix(rows, len(fitted.names), float)
 
     def score(self, X: Iterable[str | None], y: Any, sample_weight: Iterable[float] | None = None) -> float:
