@@ -23,7 +23,6 @@ import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.tuning.LabelOptions;
-import org.parasift.train.internal.tuning.SpamSample;
 
 /**
  * Implements {@link FineTuneRun} for single texts. The fine-tuned model, the base model and one from scratch are compared
@@ -67,7 +66,6 @@ record TableRun(
         ModelSelection removals = selection(removedByTuned, removalsFromScratch(ofScratch), removedByBase);
         List<String> warnings = warnings(ofTuned, ofScratch, ofBase);
         TrainedModel.worseThanBase(baseName, removedByTuned, removedByBase).ifPresent(warnings::add);
-        SpamSample.warning(tuned, base, baseName).ifPresent(warnings::add);
 
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
         TrainedModel trained = data.named(TrainedModel.fineTuned(

@@ -17,12 +17,14 @@ import org.parasift.classify.internal.unrelated.SingleTextModel.Input;
 import org.parasift.classify.internal.unrelated.SingleTextRow;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.finetune.SpamAnchors.Neighbour;
 import org.parasift.train.fit.KeyNumbers;
 import org.parasift.train.tribuo.internal.LogisticRegression;
 
 /**
  * Fits the regression for texts without an article. It starts from the model's own score, of which it keeps less as the
- * rows increase: a table often follows other conventions than the model, for example for headlines.
+ * rows increase: a table often follows other conventions than the model, for example for headlines. {@link
+ * SpamAnchors} keeps it from forgetting common spam.
  */
 final class SingleTextFit {
 
@@ -63,6 +65,7 @@ final class SingleTextFit {
     private final int maxLength;
     private final double trust;
     private final List<Row> rows;
+    private final List<SingleTextRow> anchors;
 
     private record Row(SingleTextRow features, boolean isSpam, boolean isSample) {}
 
@@ -76,14 +79,41 @@ final class SingleTextFit {
         this.trust = NetworkRows.hasSingleTexts(start)
                 ? 0
                 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * Math.min(spam, story));
-        ParagraphClassifier classifier = ParagraphClassifier.of(NetworkRows.withSingleTexts(
-                start.withTemplates(SiteTemplates.NONE), SingleTextModel.untrained(dimensions, maxLength)));
+        Model general = start.withTemplates(SiteTemplates.NONE);
+        ParagraphClassifier classifier = ParagraphClassifier.of(
+                NetworkRows.withSingleTexts(general, SingleTextModel.untrained(dimensions, maxLength)));
         this.rows = Stream.concat(texts.stream(), sampleStory(spam, story)).toList().parallelStream()
                 .map(text -> NetworkRows.singleTextRow(text.configure(classifier), text.article())
                         .map(features -> new Row(
                                 features, TrainingRow.isSpam(text), text.kind().equals(SAMPLE))))
                 .flatMap(Optional::stream)
                 .toList();
+        this.anchors = anchors(general, classifier);
+    }
+
+    private List<SingleTextRow> anchors(Model start, ParagraphClassifier extractor) {
+        double threshold = threshold(start);
+        List<Neighbour> table = rows.stream()
+                .map(row -> new Neighbour(row.features, !row.isSpam && startingLogOdds(start, row) >= threshold))
+                .toList();
+        return SpamAnchors.removedBy(ParagraphClassifier.of(start)).parallelStream()
+                .map(text -> NetworkRows.singleTextRow(
+                        extractor, Example.ofText(SAMPLE, text, "spam", "").article()))
+                .flatMap(Optional::stream)
+                .filter(anchor -> !SpamAnchors.isOverruled(anchor, table))
+                .toList();
+    }
+
+    private static double startingLogOdds(Model start, Row row) {
+        return NetworkRows.hasSingleTexts(start)
+                ? row.features.logOdds()
+                : row.features.inputs()[INPUTS.indexOf(Input.MODEL_SCORE)];
+    }
+
+    /** Returns the log-odds from which a model removes a text. */
+    private static double threshold(Model model) {
+        double drop = model.policy().drop();
+        return StrictMath.log(drop / (1 - drop));
     }
 
     /** Fills up a table that is mostly spam, which would otherwise teach that any unfamiliar text is spam. */
@@ -105,19 +135,20 @@ final class SingleTextFit {
     /** Fits the regression, and adds it to a model with the same network. */
     Model addTo(Model model) {
         KeyNumbers words = new KeyNumbers();
-        rows.forEach(row -> Arrays.stream(row.features.keys()).forEach(words::number));
+        Stream.concat(rows.stream().map(Row::features), anchors.stream())
+                .forEach(features -> Arrays.stream(features.keys()).forEach(words::number));
         SubwordColumns subwords =
                 new SubwordColumns(FIRST_WORD + words.size(), dimensions, SUBWORD_SCALE, SUBWORD_SCALE);
         LogisticRegression regression = new LogisticRegression();
         regression.pinOffset(OFFSET, LogisticRegression.FIRMLY);
-        for (Row row : rows) {
-            SortedMap<Integer, Double> values = values(row.features, words);
-            subwords.put(row.features.subwords(), values);
-            regression.add(row.isSpam, values);
-        }
-        LogisticRegression.Fit fit = regression.fit(subwords.end(), COST, 1, TOLERANCE);
+        rows.forEach(row -> regression.add(row.isSpam, values(row.features, words, subwords)));
+        List<SortedMap<Integer, Double>> ofAnchors =
+                anchors.stream().map(anchor -> values(anchor, words, subwords)).toList();
+        double[] weights = SpamAnchors.weights(ofAnchors, threshold(model), fit(regression, subwords.end()), () -> {
+            ofAnchors.forEach(anchor -> regression.add(true, anchor));
+            return fit(regression, subwords.end());
+        });
 
-        double[] weights = fit.weights();
         List<Double> inputs = IntStream.range(0, INPUTS.size())
                 .mapToObj(i -> start(INPUTS.get(i)) + scale(INPUTS.get(i)) * weights[FIRST_INPUT + i])
                 .toList();
@@ -129,13 +160,22 @@ final class SingleTextFit {
                 model,
                 new SingleTextModel(
                         inputs,
-                        SingleTextModel.wordWeights(fit.bias() + weights[INTERCEPT], byKey),
+                        SingleTextModel.wordWeights(weights[INTERCEPT], byKey),
                         subwords.tuning(weights),
                         maxLength,
                         knowsOtherLanguages()));
     }
 
-    private SortedMap<Integer, Double> values(SingleTextRow features, KeyNumbers words) {
+    /** Returns the weights as the model applies them: the offset counts fully, and the intercept includes the bias. */
+    private static double[] fit(LogisticRegression regression, int columns) {
+        LogisticRegression.Fit fit = regression.fit(columns, COST, 1, TOLERANCE);
+        double[] weights = fit.weights();
+        weights[OFFSET] = 1;
+        weights[INTERCEPT] += fit.bias();
+        return weights;
+    }
+
+    private SortedMap<Integer, Double> values(SingleTextRow features, KeyNumbers words, SubwordColumns subwords) {
         SortedMap<Integer, Double> values = new TreeMap<>(Map.of(INTERCEPT, 1.0));
         double offset = features.logOdds();
         for (int i = 0; i < INPUTS.size(); i++) {
@@ -146,6 +186,7 @@ final class SingleTextFit {
         for (int i = 0; i < features.keys().length; i++) {
             values.put(FIRST_WORD + words.number(features.keys()[i]), features.values()[i]);
         }
+        subwords.put(features.subwords(), values);
         return values;
     }
 

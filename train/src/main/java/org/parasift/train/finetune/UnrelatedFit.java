@@ -29,7 +29,8 @@ import org.parasift.train.tribuo.internal.LogisticRegression;
  *
  * <p>Spam that reads like story text is safe to learn here, because the pass also compares a paragraph with its article.
  * The regression has the pass's log-odds as an offset, and little regularization, so that it follows every label. The
- * labelled story and the {@link StorySample} hold the words of ordinary news in place.
+ * labelled story and the {@link StorySample} hold the words of ordinary news in place, and the sample of {@link
+ * SpamAnchors} those of common spam.
  */
 final class UnrelatedFit {
     private static final double COST = 60;
@@ -45,6 +46,9 @@ final class UnrelatedFit {
 
     /** The same for {@link TableArticles}, which are less like the stories that the model will clean. */
     static final double STORY_FLOOR_OF_TABLE = -3;
+
+    /** Sample spam counts as this far above the threshold, in log-odds, so that it resists only a general decrease. */
+    private static final double SAMPLE_SPAM = 4;
 
     /** Limits the story paragraphs below the floor, which all say much the same. */
     private static final int MOST_CLEAR_STORY = 2000;
@@ -143,14 +147,21 @@ final class UnrelatedFit {
                 problem.add(false, storyFloor - threshold, row.paragraph.features());
             }
         }
+        features(StorySample.PARAGRAPHS, vectors).forEach(story -> problem.add(false, storyFloor - threshold, story));
+        features(SpamAnchors.SAMPLE, vectors).forEach(spam -> problem.add(true, SAMPLE_SPAM, spam));
+        return NetworkRows.fineTuned(model, problem.solve());
+    }
+
+    private static List<TuningFeatures> features(List<String> paragraphs, SubwordVectors vectors) {
         ParagraphWords words = new ParagraphWords(vectors);
         Page page = new Page();
-        for (String paragraph : StorySample.PARAGRAPHS) {
+        List<TuningFeatures> features = new ArrayList<>();
+        for (String paragraph : paragraphs) {
             page.open(paragraph, Tokenizer.standard());
             words.read(page, 0, 0);
-            problem.add(false, storyFloor - threshold, TuningFeatures.of(words));
+            features.add(TuningFeatures.of(words));
         }
-        return NetworkRows.fineTuned(model, problem.solve());
+        return features;
     }
 
     /** Maps the features to the columns of a regression, and its weights back. */

@@ -69,6 +69,56 @@ class SingleTextFitTest {
                 .noneMatch(row -> lopsided.classifyText(row.text()).decision() == Decision.DROP);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 8})
+    void fewSpamRowsDoNotMakeTheModelForgetOtherSpam(int spamRows) throws IOException {
+        List<Example> all = example("paragraphs.csv").counted();
+        List<Example> rows = Stream.concat(
+                        all.stream().filter(row -> !TrainingRow.isSpam(row)),
+                        all.stream().filter(TrainingRow::isSpam).limit(spamRows))
+                .toList();
+        ParagraphClassifier before = ParagraphClassifier.builtIn();
+        ParagraphClassifier after = ParagraphClassifier.of(new FineTuner(before.model(), 1).fitTexts(rows));
+        List<Example> removedBefore = example("paragraphs-test.csv").counted().stream()
+                .filter(row -> TrainingRow.isSpam(row) && drops(before, row.text()))
+                .toList();
+
+        assertThat(removedBefore)
+                .filteredOn(row -> drops(after, row.text()))
+                .hasSizeGreaterThan(removedBefore.size() * 85 / 100);
+        assertThat(example("paragraphs-test.csv").counted())
+                .filteredOn(row -> !TrainingRow.isSpam(row))
+                .noneMatch(row -> drops(after, row.text()));
+    }
+
+    @Test
+    void storyRowsOverruleTheAnchorsOfTheirKind() throws IOException {
+        List<Example> rows = new ArrayList<>(example("paragraphs.csv").counted().stream()
+                .filter(row -> !TrainingRow.isSpam(row))
+                .toList());
+        rows.add(Example.ofText("prompt", "Sign up for our newsletter", "spam", ""));
+        for (String step : List.of(
+                "Beat the butter and sugar, then stir in the eggs and flour.",
+                "Fry the garlic in olive oil and add the chopped tomatoes.",
+                "Simmer the sauce for ten minutes and season with pepper.",
+                "Bake the pastry until golden and serve it warm with cream.",
+                "Drain the pasta and toss it with cheese and fresh basil.",
+                "Roast the potatoes with rosemary until they are crisp.")) {
+            rows.add(Example.ofText(step, step, "on-topic", ""));
+        }
+        ParagraphClassifier after = ParagraphClassifier.of(
+                new FineTuner(ParagraphClassifier.builtIn().model(), 1).fitTexts(rows));
+
+        assertThat(drops(after, "Melt the butter in a pan, then whisk in the flour and the milk."))
+                .isFalse();
+        assertThat(drops(after, "Order today and get free shipping and 30% off your first purchase."))
+                .isTrue();
+    }
+
+    private static boolean drops(ParagraphClassifier classifier, String text) {
+        return classifier.classifyText(text).decision() == Decision.DROP;
+    }
+
     @Test
     void taughtSpamGoesAloneAndInsideAnArticle() {
         List<String> lines = new ArrayList<>(STORY);
