@@ -80,6 +80,8 @@ class TextClassifier:
             the folder's own prompt.
         drop_label: The label of the paragraphs that cleaning removes. With two labels, fit then fine-tunes the
             built-in model, so that the saved model can clean articles.
+        anyway: Whether to fit a model where fit would raise a ProcessError, because the labels look like ids or
+            seem reversed, or because the fine-tuned model is clearly worse than the built-in one.
 
     Attributes:
         classes_: The labels, in the order of the columns of predict_proba.
@@ -97,6 +99,8 @@ class TextClassifier:
     encoder_prefix: str | None = None
     # For pickles from before version 1.0.
     drop_label: Any = None
+    # For pickles from before version 2.0.
+    anyway: bool = False
 
     def __init__(
         self,
@@ -111,6 +115,7 @@ class TextClassifier:
         encoder: str | os.PathLike[str] | None = None,
         encoder_prefix: str | None = None,
         drop_label: Any = None,
+        anyway: bool = False,
     ) -> None:
         self.trainer = trainer
         self.recipe = recipe
@@ -122,6 +127,7 @@ class TextClassifier:
         self.encoder = encoder
         self.encoder_prefix = encoder_prefix
         self.drop_label = drop_label
+        self.anyway = anyway
 
     def fit(self, X: Iterable[str | None], y: Any) -> Self:
         """Trains a model. Blank and missing texts are skipped with a warning.

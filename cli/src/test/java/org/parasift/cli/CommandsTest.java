@@ -84,7 +84,7 @@ class CommandsTest {
                         .path("support")
                         .asInt())
                 .isEqualTo(24);
-        assertThat(root.resolve("model/manifest.json"))
+        assertThat(root.resolve("model/parasift.manifest.json"))
                 .as("the default model's")
                 .exists();
     }

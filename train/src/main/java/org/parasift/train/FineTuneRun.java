@@ -14,6 +14,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.ModelSelection.Candidate;
+import org.parasift.train.Objections.Change;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
@@ -110,6 +111,7 @@ public final class FineTuneRun {
      *
      * @param settings the folds, seed and output; the trainer, recipe and calibration apply to the model from scratch
      * @param progress receives the steps, and the folds of the chosen model
+     * @throws org.parasift.train.corpus.InputException if the labels seem reversed, or the model is clearly worse than the base
      */
     public static Result run(Corpus corpus, TrainRun.Settings settings, Base base, TrainRun.Progress progress)
             throws IOException {
@@ -128,9 +130,10 @@ public final class FineTuneRun {
         if (!supports(corpus)) {
             throw new IllegalArgumentException("fine-tuning requires the labels " + LABELS);
         }
-        TrainingOutput.requireFile(settings.output());
+        TrainingOutput.check(settings.output());
         RunDetails.FineTuning run =
                 train(new TuningData(corpus, CleaningLabels.STANDARD), settings, base, options, progress);
+        Training.refuse(corpus, run.objection());
         Result result = new Result(TrainRun.save(run.outcome(), settings.output()), run.selection());
         int steps = corpus.plain() ? TableRun.STEPS : STEPS;
         progress.step("done", steps, steps);
@@ -183,21 +186,15 @@ public final class FineTuneRun {
                 candidates(heldOut, bySite, baseline, forScratch.isEmpty()),
                 forScratch.orElseGet(() -> reasonForFineTuning(heldOut, baseline)));
         List<String> warnings = warnings();
-        baseline.anyTopic()
-                .flatMap(ofBase -> TrainedModel.reversedLabels(base.name(), ofBase, data.labels()))
-                .ifPresent(warnings::add);
+        Optional<String> objection = objection(
+                forScratch.isPresent() ? heldOut.scratch() : heldOut.tuned(),
+                forScratch.isPresent() ? DecisionPolicy.STANDARD : tuned.policy(),
+                chosen.model());
+        objection.ifPresent(found -> warnings.add(0, found + "."));
         if (forScratch.isPresent()) {
             warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
                     + base.name() + " model removes. Check it on other articles.");
         }
-        Optional<Decisions> ofChosen = forScratch.isPresent() ? heldOut.ofScratch() : heldOut.ofTuned();
-        boolean hasFilter = TopicSetting.keepsFilter(chosen.model());
-        ofChosen.flatMap(saved -> baseline.like(hasFilter)
-                        .flatMap(start -> TrainedModel.worseThanBase(base.name(), saved, start)))
-                .ifPresent(warnings::add);
-        baseline.storyLoss(ofChosen, hasFilter)
-                .ifPresent(loss -> warnings.add("THIS MODEL LOSES STORY TEXT: it " + loss.describe()
-                        + ". Check the labels, or raise --drop-threshold."));
         ObjectNode metrics = metrics(chosen, scratch, selection);
         choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
         Function<List<Example>, Model> learner = forScratch.isPresent() ? settings.learner(corpus) : tuner::fit;
@@ -207,7 +204,25 @@ public final class FineTuneRun {
                 base.name(),
                 selection,
                 selection,
-                forScratch.isPresent() ? List.of() : leftOut);
+                forScratch.isPresent() ? List.of() : leftOut,
+                objection);
+    }
+
+    /** Checks the labels, and compares the chosen model's held-out predictions with the base model under the same topic setting. */
+    private Optional<String> objection(List<Prediction> ofChosen, DecisionPolicy policy, Model chosen) {
+        Objections objections = new Objections(
+                base.name(), data.labels(), SamplingUnits.of(corpus, settings.bySite()), settings.seed());
+        Optional<String> reversed =
+                objections.reversedLabels(Fold.decided(base.model().anySubject(), LABELS, corpus.counted())
+                        .predictions());
+        if (reversed.isPresent() || allKnown) {
+            return reversed;
+        }
+        List<Example> rows = ofChosen.stream().map(Prediction::example).toList();
+        return objections.worseOnArticles(new Change(
+                Fold.decided(TopicSetting.like(chosen, base.model()), LABELS, rows)
+                        .predictions(),
+                ofChosen.stream().map(row -> row.decided(LABELS, policy)).toList()));
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
@@ -239,16 +254,11 @@ public final class FineTuneRun {
             return Math.max(f1(unchanged), f1(anyTopic));
         }
 
-        /** Returns the decisions with the topic setting of a candidate. */
-        Optional<Decisions> like(boolean hasFilter) {
-            return hasFilter ? unchanged : anyTopic;
-        }
-
-        /** Returns a candidate's clear loss against the base model with the same topic setting. */
-        Optional<StoryLoss> storyLoss(Optional<Decisions> candidate, boolean hasFilter) {
-            return like(hasFilter)
-                    .flatMap(before -> candidate.map(after -> StoryLoss.of(before, after)))
-                    .filter(StoryLoss::isClear);
+        /** Returns whether a candidate without a topic filter loses clearly more story than the base model without one. */
+        boolean losesStory(Optional<Decisions> candidate) {
+            return anyTopic.flatMap(before -> candidate.map(after -> StoryLoss.of(before, after)))
+                    .filter(StoryLoss::isClear)
+                    .isPresent();
         }
     }
 
@@ -330,7 +340,7 @@ public final class FineTuneRun {
             return Optional.of("training from scratch is " + (lead <= -TrainedModel.VISIBLE ? "worse" : "no better")
                     + " than the " + base.name() + " model");
         }
-        if (baseline.storyLoss(heldOut.ofScratch(), false).isPresent()) {
+        if (baseline.losesStory(heldOut.ofScratch())) {
             return Optional.of("training from scratch loses more story text");
         }
         boolean isRisky = corpus.articles().size() < ENOUGH_ARTICLES

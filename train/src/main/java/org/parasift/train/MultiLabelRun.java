@@ -25,6 +25,7 @@ import org.parasift.train.fit.BinaryRelevance;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.concurrent.Interrupts;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.GuessingCheck;
@@ -105,7 +106,7 @@ public final class MultiLabelRun {
             Path output,
             TrainRun.Progress progress)
             throws IOException {
-        TrainingOutput.requireFile(output);
+        TrainingOutput.check(output);
         Trained run = train(corpus, candidates, seed, progress);
         Outcome.MultiLabel outcome = run.outcome();
         List<Path> files = outcome.save(output).all();
@@ -126,12 +127,10 @@ public final class MultiLabelRun {
         MultiLabelValidation best = null;
         for (Choice.Candidate candidate : candidates) {
             int before = tried.size() * split.folds();
-            MultiLabelValidation validation = MultiLabelValidation.of(
-                    corpus,
-                    split,
-                    candidate,
-                    seed,
-                    fold -> progress.step("fold " + (fold + 1) + " of " + split.folds(), before + fold, steps));
+            MultiLabelValidation validation = MultiLabelValidation.of(corpus, split, candidate, seed, fold -> {
+                Interrupts.check();
+                progress.step("fold " + (fold + 1) + " of " + split.folds(), before + fold, steps);
+            });
             tried.add(new Tried(candidate, validation.scores()));
             if (best == null || validation.objective() > best.objective()) {
                 best = validation;

@@ -21,7 +21,7 @@ public final class SingleLabelRun {
      * metrics. Throws {@link InputException} if the data is invalid.
      */
     public static TrainRun.Result run(Path data, Path output) throws IOException {
-        TrainingOutput.requireFile(output);
+        TrainingOutput.check(output);
         Training training = Training.of(CorpusReader.readCsv(data, CsvColumns.USUAL));
         return TrainRun.save((Outcome.SingleLabel) training.run().details().outcome(), output);
     }

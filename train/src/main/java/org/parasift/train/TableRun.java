@@ -8,6 +8,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.train.ModelSelection.Candidate;
+import org.parasift.train.Objections.Change;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
@@ -35,9 +36,6 @@ record TableRun(
 
     private static final String SPAM = "spam";
 
-    /** A loss of label F1 that gets a warning. */
-    private static final double NOTABLE = 0.02;
-
     /** The steps that progress counts. The caller has done the first, which is reading the data. */
     static final int STEPS = 5;
 
@@ -61,11 +59,15 @@ record TableRun(
 
         progress.step("writing", 4, STEPS);
         ModelSelection selection = selection(counts(ofTuned), counts(ofScratch), counts(ofBase));
-        Decisions removedByTuned = removals(ofTuned, tuned.policy());
-        Decisions removedByBase = removals(ofBase, base.policy());
-        ModelSelection removals = selection(removedByTuned, removalsFromScratch(ofScratch), removedByBase);
-        List<String> warnings = warnings(ofTuned, ofScratch, ofBase);
-        TrainedModel.worseThanBase(baseName, removedByTuned, removedByBase).ifPresent(warnings::add);
+        Change removed = new Change(decided(ofBase, base.policy()), decided(ofTuned, tuned.policy()));
+        ModelSelection removals = selection(
+                removals(ofTuned, tuned.policy()), removalsFromScratch(ofScratch), removals(ofBase, base.policy()));
+        Objections objections = new Objections(baseName, data.labels(), SamplingUnits.of(corpus), settings.seed());
+        Optional<String> objection = objections
+                .reversedLabels(ofBase)
+                .or(() -> objections.worseOnTexts(new Change(ofBase, ofTuned), removed));
+        List<String> warnings = warnings(ofTuned, ofScratch);
+        objection.ifPresent(found -> warnings.add(0, found + "."));
 
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
         TrainedModel trained = data.named(TrainedModel.fineTuned(
@@ -79,7 +81,8 @@ record TableRun(
         choice.ifPresent(made -> made.writeTo(metrics.putArray("choice")));
         Outcome.SingleLabel outcome =
                 trained.outcome(data.corpus(), settings.columns(), metrics, data.named(tuner::fitTexts));
-        return new RunDetails.FineTuning(outcome, data.labels().named(base), baseName, selection, removals, leftOut);
+        return new RunDetails.FineTuning(
+                outcome, data.labels().named(base), baseName, selection, removals, leftOut, objection);
     }
 
     private ThresholdChoice crossValidate(
@@ -105,6 +108,10 @@ record TableRun(
                 "it learns your labels, and can also clean articles");
     }
 
+    private List<Prediction> decided(List<Prediction> rows, DecisionPolicy policy) {
+        return rows.stream().map(row -> row.decided(corpus.labels(), policy)).toList();
+    }
+
     private Decisions removals(List<Prediction> rows, DecisionPolicy policy) {
         return Decisions.of(corpus.labels(), rows, policy).orElseThrow();
     }
@@ -126,16 +133,11 @@ record TableRun(
         return new Decisions(predicted.size(), correct, 0, 0, spam, rows.size() - spam);
     }
 
-    private List<String> warnings(List<Prediction> ofTuned, List<Prediction> ofScratch, List<Prediction> ofBase) {
+    private List<String> warnings(List<Prediction> ofTuned, List<Prediction> ofScratch) {
         List<String> warnings = new ArrayList<>();
-        TrainedModel.reversedLabels(baseName, counts(ofBase), data.labels()).ifPresent(warnings::add);
         if (!TrainedOn.files(base, corpus).isEmpty()) {
             warnings.add("this data trained the " + baseName
                     + " model, so its score and the fine-tuned score are optimistically biased.");
-        }
-        if (counts(ofBase).f1() - counts(ofTuned).f1() >= NOTABLE) {
-            warnings.add("the " + baseName + " model labels held-out texts better than the fine-tuned one. Add more"
-                    + " rows of both labels, or keep using it.");
         }
         if (counts(ofScratch).f1() > counts(ofTuned).f1()
                 && PairedComparison.of(corpus.labels(), ofTuned, ofScratch, SamplingUnits.of(corpus), settings.seed())

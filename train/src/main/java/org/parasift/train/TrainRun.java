@@ -167,7 +167,7 @@ public final class TrainRun {
     /** Like {@link #run(Settings)}, but reports the steps and folds to {@code progress}. */
     public static Result run(Settings settings, Progress progress) throws IOException {
         progress.step("reading", 0, 1);
-        TrainingOutput.requireFile(settings.output());
+        TrainingOutput.check(settings.output());
         return run(CorpusReader.read(settings.data(), settings.columns(), settings.lenient()), settings, progress);
     }
 
@@ -194,7 +194,7 @@ public final class TrainRun {
     public static Result run(
             Corpus data, Settings settings, Optional<Choice> choice, LabelOptions options, Progress progress)
             throws IOException {
-        TrainingOutput.requireFile(settings.output());
+        TrainingOutput.check(settings.output());
         Corpus corpus = data.trainable();
         TrainedModel trained = train(corpus, settings, choice, options, progress);
         Result result = save(outcome(corpus, settings, choice, trained), settings.output());

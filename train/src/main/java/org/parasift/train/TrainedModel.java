@@ -16,7 +16,6 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
@@ -25,7 +24,6 @@ import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.TrainingColumns;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.TrainingOutput;
-import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** A model and its cross-validation, before anything is written. */
@@ -142,30 +140,6 @@ record TrainedModel(
                 "the model misses most held-out rows labelled " + String.join(", ", missed.subList(0, named))
                         + (named < missed.size() ? " and " + (missed.size() - named) + " more" : "")
                         + ". For a higher recall, label more such rows, or review rows in the order of that label's probability.");
-    }
-
-    /** Returns a warning if the base model's decisions contradict most labels of both classes. */
-    static Optional<String> reversedLabels(String baseName, Decisions decisions, CleaningLabels labels) {
-        if (decisions.recall() >= 0.5 || decisions.kept() >= 0.5) {
-            return Optional.empty();
-        }
-        return Optional.of("THE LABELS MAY BE REVERSED: the " + baseName + " model contradicts most labels of both"
-                + " classes. Label the story " + labels.story() + ", and what should be removed " + labels.spam()
-                + ".");
-    }
-
-    /** Returns a warning if the saved model has a visibly lower spam F1 on held-out rows than the one that it started from. */
-    static Optional<String> worseThanBase(String baseName, Decisions saved, Decisions base) {
-        if (base.f1() - saved.f1() < VISIBLE) {
-            return Optional.empty();
-        }
-        return Optional.of("the saved model is worse than the " + baseName
-                + " model at cleaning held-out rows: it removes " + removals(saved) + ", instead of " + removals(base)
-                + ". Add more rows of both labels, or keep using that model.");
-    }
-
-    private static String removals(Decisions counts) {
-        return counts.droppedSpam() + " spam and " + (counts.dropped() - counts.droppedSpam()) + " story rows";
     }
 
     /** Returns the warnings that depend only on the data. */

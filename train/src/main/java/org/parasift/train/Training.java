@@ -5,8 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
@@ -20,6 +23,7 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.columns.LabelledFile;
+import org.parasift.train.internal.concurrent.Interrupts;
 import org.parasift.train.internal.run.Route;
 import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.run.TrainingOptions;
@@ -48,6 +52,9 @@ import org.tribuo.classification.Label;
  * give the same model on any machine.
  */
 public final class Training {
+    /** Fewer rows with a label of their own are a trial with one example per label. */
+    private static final int MANY_UNIQUE_LABELS = 10;
+
     private final Corpus corpus;
     private final @Nullable MultiLabelCorpus multiLabel;
     private final TrainingOptions options = new TrainingOptions();
@@ -181,6 +188,12 @@ public final class Training {
         return this;
     }
 
+    /** Accepts the labels and the model where {@link #run} would refuse them. An objection to the model becomes a warning. */
+    public Training anyway() {
+        options.anyway = true;
+        return this;
+    }
+
     private Training ruleOutFineTuning(String option) {
         options.scratchOption = options.scratchOption.or(() -> Optional.of(option));
         return this;
@@ -190,21 +203,71 @@ public final class Training {
      * Cross-validates and trains the model. Nothing is written or printed.
      *
      * @throws IllegalStateException if the options contradict each other
-     * @throws InputException if the data does not suit the options, or a trainer rejects it
+     * @throws InputException if the data does not suit the options, or a trainer rejects it. Unless you call {@link #anyway},
+     *     also if the labels look like ids or seem reversed, or if a fine-tuned model is clearly worse than the one that it
+     *     started from.
+     * @throws java.util.concurrent.CancellationException if the thread is interrupted; the run ends after the current folds,
+     *     and the thread stays interrupted
      */
     public TrainingResult run() {
+        TrainingResult result = runDespiteObjection();
+        if (!options.anyway) {
+            refuse(corpus, result.details().objection());
+        }
+        return result;
+    }
+
+    static void refuse(Corpus corpus, Optional<String> objection) {
+        if (objection.isPresent()) {
+            throw corpus.invalid(objection.get(), "labels that improve the model; Training.anyway() accepts these");
+        }
+    }
+
+    /**
+     * Runs the training, and leaves {@link RunDetails#objection} to the caller, who can then show the scores. Not part of the API.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    public TrainingResult runDespiteObjection() {
+        Interrupts.check();
+        if (!options.anyway) {
+            requireRepeatedLabels();
+        }
         Route route = multiLabel == null ? Route.of(corpus, options) : Route.ofMultiLabel(options);
         if (encoder != null
                 && options.vectors
                         .flatMap(VectorTable::encoder)
                         .filter(encoder::equals)
                         .isEmpty()) {
-            encoder.fit(corpus.counted().stream().map(Example::text).toList(), (done, total) -> {});
+            encoder.fit(corpus.counted().stream().map(Example::text).toList(), (done, total) -> Interrupts.check());
             options.vectors = Optional.of(VectorTable.ofEncoder(encoder));
         }
         RunDetails details =
                 multiLabel == null ? new Routes(corpus, options).run(route) : Routes.multiLabel(multiLabel, options);
+        Interrupts.check();
         return new TrainingResult(details, route.reason(), notes);
+    }
+
+    /** Rejects a column of ids or of texts, from which nothing can be learned, and which takes very long to train on. */
+    private void requireRepeatedLabels() {
+        List<List<String>> rows = multiLabel == null
+                ? corpus.counted().stream().map(row -> List.of(row.label())).toList()
+                : IntStream.range(0, multiLabel.size())
+                        .mapToObj(multiLabel::labels)
+                        .toList();
+        Map<String, Long> counts = rows.stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(label -> label, Collectors.counting()));
+        long alone = rows.stream()
+                .filter(labels ->
+                        !labels.isEmpty() && labels.stream().allMatch(label -> counts.getOrDefault(label, 0L) == 1))
+                .count();
+        if (alone >= MANY_UNIQUE_LABELS && 2 * alone > rows.size()) {
+            throw corpus.invalid(
+                    counts.size() + " labels for " + rows.size() + " rows, as in a column of ids",
+                    "several rows per label; see --label-column and --text-column, or --anyway");
+        }
     }
 
     /**

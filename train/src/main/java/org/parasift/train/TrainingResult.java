@@ -90,6 +90,7 @@ public final class TrainingResult {
      *
      * @param file {@code NAME.psm}, or {@code NAME.tribuo} for a {@link #tribuoModel}
      * @throws IllegalArgumentException if the suffix is that of the other format
+     * @throws IOException also if a file with one of the other two names exists, and training did not write it
      */
     public void save(Path file) throws IOException {
         String suffix = outcome instanceof Outcome.Tribuo ? ".tribuo" : ".psm";

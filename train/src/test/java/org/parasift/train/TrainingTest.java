@@ -32,7 +32,6 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.eval.Decisions;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.run.Route;
 import org.parasift.train.tribuo.CorpusDataSource;
@@ -267,16 +266,6 @@ class TrainingTest {
                         .model()
                         .dropLabels())
                 .containsExactly("drop");
-    }
-
-    @Test
-    void aLossAgainstTheStartingModelIsReported() {
-        Decisions base = new Decisions(8, 8, 0, 0, 10, 30);
-
-        assertThat(TrainedModel.worseThanBase("built-in", base, base)).isEmpty();
-        assertThat(TrainedModel.worseThanBase("built-in", new Decisions(8, 7, 0, 0, 10, 30), base)
-                        .orElseThrow())
-                .contains("it removes 7 spam and 1 story rows, instead of 8 spam and 0 story rows");
     }
 
     @Test

@@ -1,17 +1,13 @@
 package org.parasift.cli.output;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
 import org.parasift.train.ModelSelection.Candidate;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.summary.BaseComparison;
 import org.parasift.train.internal.summary.RowPlace;
@@ -50,52 +46,13 @@ record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals,
 
     String candidates() {
         ModelSelection selection = run.selection();
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(new ArrayList<>(List.of("model")));
-        selection.candidates().forEach(one -> rows.add(new ArrayList<>(List.of(one.name()))));
-        StringBuilder text = new StringBuilder();
-        if (corpus().plain()) {
-            text.append("How well each model labels held-out texts (label F1), and cleans them (1 is perfect)\n");
-            addColumn(rows, "label F1", selection, Candidate::heldOut, Decisions::f1);
-            removals.ifPresent(removed -> addRemovals(rows, "", removed, Candidate::heldOut));
-        } else {
-            text.append("How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
-            addRemovals(rows, "", selection, Candidate::heldOut);
-        }
-        if (selection.candidates().stream().anyMatch(one -> one.unseenSites().isPresent())) {
-            addRemovals(rows, "unseen sites: ", selection, Candidate::unseenSites);
-        }
-        ScoreTable.table(text, rows);
+        String text = new CandidateTable(selection, removals, corpus().plain(), story()).text();
         String chosen = selection.candidates().stream()
                 .filter(Candidate::chosen)
                 .map(Candidate::name)
                 .findFirst()
                 .orElse("");
         return text + "\nchosen    " + chosen + ": " + selection.reason() + "\n";
-    }
-
-    private void addRemovals(
-            List<List<String>> rows,
-            String prefix,
-            ModelSelection of,
-            Function<Candidate, Optional<Decisions>> counts) {
-        addColumn(rows, prefix + "spam F1", of, counts, Decisions::f1);
-        addColumn(rows, story() + " recall", of, counts, Decisions::kept);
-    }
-
-    private static void addColumn(
-            List<List<String>> rows,
-            String heading,
-            ModelSelection of,
-            Function<Candidate, Optional<Decisions>> counts,
-            ToDoubleFunction<Decisions> metric) {
-        rows.get(0).add(heading);
-        for (int i = 0; i < of.candidates().size(); i++) {
-            Optional<Decisions> own = counts.apply(of.candidates().get(i));
-            rows.get(i + 1)
-                    .add(own.map(known -> Figures.score(metric.applyAsDouble(known)))
-                            .orElse("-"));
-        }
     }
 
     String leftOutRows() {

@@ -18,6 +18,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.internal.run.RunDetails;
+import org.parasift.train.internal.tuning.CleaningLabels;
 
 /** Formats the summary of a training run. */
 public final class TrainingText {
@@ -82,9 +83,20 @@ public final class TrainingText {
         return of(text, from, toFile, isBrief);
     }
 
+    /** Describes such a run whose model is not saved. */
+    public static String unsaved(RunDetails.FineTuning run, Path from) {
+        Corpus corpus = run.outcome().corpus();
+        CandidateTable table = new CandidateTable(
+                run.selection(),
+                Optional.of(run.removals()),
+                corpus.plain(),
+                CleaningLabels.of(run.base()).story());
+        return rows(corpus, from) + heldOut(run.outcome().split()) + table.text() + "\nwrote     nothing\n";
+    }
+
     private static String of(FineTuningText text, Path from, boolean toFile, boolean isBrief) throws IOException {
         TrainRun.Result result = text.run().training();
-        return (isBrief ? rows(result, from) : data(result, from) + text.scores())
+        return (isBrief ? rows(result.corpus(), from) : data(result, from) + text.scores())
                 + text.candidates()
                 + fineTuning(result.model())
                 + text.leftOutRows()
@@ -105,7 +117,7 @@ public final class TrainingText {
     }
 
     private static String data(TrainRun.Result result, Path from) {
-        return rows(result, from) + heldOut(result.split());
+        return rows(result.corpus(), from) + heldOut(result.split());
     }
 
     /** Returns the line that describes the folds, and a blank line. It mentions groups only if any were formed. */
@@ -129,8 +141,7 @@ public final class TrainingText {
         return "held out  by " + unit + ": " + distributed + ", " + Figures.count(split.folds(), "fold") + "\n\n";
     }
 
-    private static String rows(TrainRun.Result result, Path from) {
-        Corpus corpus = result.corpus();
+    private static String rows(Corpus corpus, Path from) {
         int counted = corpus.counted().size();
         int left = corpus.examples().size() - counted;
         return "data      " + from + ": "

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.concurrent.Interrupts;
 
 /**
  * Runs the folds of a cross-validation: each is held out once while the others train. Results do not depend on the number of
@@ -67,10 +68,12 @@ public record CrossValidator(int threads) {
 
     /**
      * Calls {@code fold} with each fold index, from several threads. On the calling thread, {@code begins} receives the
-     * first index of each batch of parallel folds, and {@code done} the results in order.
+     * first index of each batch of parallel folds, and {@code done} the results in order. An interrupt ends the run before the next
+     * batch, with a {@link java.util.concurrent.CancellationException}.
      */
     public <T> void run(int folds, IntFunction<T> fold, IntConsumer begins, Consumer<T> done) {
         for (int first = 0; first < folds; first += threads) {
+            Interrupts.check();
             begins.accept(first);
             IntStream.range(first, Math.min(first + threads, folds))
                     .parallel()

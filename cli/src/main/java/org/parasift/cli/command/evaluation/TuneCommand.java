@@ -30,6 +30,7 @@ import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.eval.Tuning;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -133,6 +134,9 @@ public final class TuneCommand extends BaseCommand {
         boolean modelOut = OptionValues.isDash(output);
         check(!(modelOut && json.instead()), "-o - and --json - cannot both write to standard output");
         refuse("--drop-threshold", "cannot be combined with tune, which selects that threshold");
+        if (output != null && !modelOut) {
+            TrainingOutput.requireWritable(output);
+        }
         Model read = model.read(console);
         if (read.dropLabels().isEmpty()) {
             throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", read.labels())

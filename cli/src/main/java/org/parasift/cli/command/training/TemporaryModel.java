@@ -19,7 +19,7 @@ record TemporaryModel(Path folder) implements Closeable {
 
     @Override
     public void close() throws IOException {
-        for (String name : List.of("parasift.psm", "manifest.json", "metrics.json", "")) {
+        for (String name : List.of("parasift.psm", "parasift.manifest.json", "parasift.metrics.json", "")) {
             Files.deleteIfExists(folder.resolve(name));
         }
     }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.cleaning.PredictCommand;
@@ -53,6 +54,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "For articles or single paragraphs labelled on-topic and spam, or with any two labels and --drop-label,"
                         + " fine-tunes the built-in model, and compares it with a model from scratch by cross-validation."
+                        + " It writes nothing if the result is clearly worse than the starting model."
                         + " Other labels are trained from scratch,"
                         + " with thresholds that find rare labels, and with pretrained vectors if they help on up to 20,000 rows.",
         footer = """
@@ -90,9 +92,16 @@ public final class TrainCommand extends BaseCommand {
             paramLabel = "MODEL.psm",
             description = "Model file, or - for standard output (default: model/parasift.psm). With --preset and"
                     + " --shipped, the default is model/news.psm. If parasift belongs to a checkout, the default is in"
-                    + " the checkout, from any working directory; otherwise it is in the working directory. The manifest"
+                    + " the checkout, from any working directory; otherwise it is in the working directory. The default"
+                    + " file is replaced only by a model of the same data. The manifest"
                     + " and metrics are written next to the model as JSON, except with --preset and --shipped.")
     private @Nullable Path output;
+
+    @Option(
+            names = "--anyway",
+            description = "Write the model even if it is clearly worse than the one it started from, or if the labels"
+                    + " seem reversed or look like ids.")
+    private boolean anyway;
 
     @Mixin
     private final ModelOption base = new ModelOption().forLabelledData();
@@ -214,6 +223,15 @@ public final class TrainCommand extends BaseCommand {
         boolean modelOut = OptionValues.isDash(output);
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
+        check(
+                !String.valueOf(output).endsWith(TribuoTraining.SUFFIX)
+                        || (!multiLabel.isSelected() && Route.staysInTribuoFormat(method())),
+                "-o " + output + ": Tribuo's format requires --trainer-config and one label per text"
+                        + " (otherwise, use the suffix .psm)");
+        Path page = spec.findOption("--report").getValue();
+        if (page != null && !report.instead()) {
+            TrainingOutput.requireWritable(page);
+        }
         openEncoder();
         if (multiLabel.isSelected()) {
             checkMultiLabel();
@@ -227,7 +245,7 @@ public final class TrainCommand extends BaseCommand {
                 tuning.isEmpty() || scratch.isEmpty(),
                 tuning.orElse("") + " applies to fine-tuning and cannot be combined with " + scratch.orElse(""));
         if (shipped != null || preset != null) {
-            trainNews(new NewsTraining(console, output("news.psm")));
+            trainNews(output("news.psm"));
             return;
         }
         check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
@@ -248,7 +266,7 @@ public final class TrainCommand extends BaseCommand {
         return base.encoder().isPresent() ? encoder.encode(console, corpus) : vectors.read(console, corpus.articles());
     }
 
-    private void trainNews(NewsTraining training) throws IOException {
+    private void trainNews(Path to) throws IOException {
         check(
                 shipped == null || (preset == null && data == null),
                 "--shipped cannot be combined with --preset or DATA");
@@ -257,7 +275,14 @@ public final class TrainCommand extends BaseCommand {
         check(
                 shipped != null || (data != null && !unlabelled.isEmpty()),
                 "--preset news requires DATA and --unlabelled DIR");
+        if (!OptionValues.isDash(to)) {
+            TrainingOutput.requireWritable(to);
+        }
+        UnnamedModel earlier = output == null ? UnnamedModel.text(to) : UnnamedModel.NONE;
+        NewsTraining training = new NewsTraining(console, to);
         if (shipped != null) {
+            // A rebuild may replace an earlier one, which lists the data of its network.
+            earlier.require(manifest -> manifest.keySet().stream().anyMatch(key -> key.startsWith("network.sha256.")));
             Settings settings = settingsFile.read(given(List.of("--seed")).isPresent() ? seed : null, console::say);
             if (settings.flag("segments.retrain")) {
                 XGBoostLibrary.require();
@@ -268,6 +293,7 @@ public final class TrainCommand extends BaseCommand {
             console.complain("--preset news is deprecated; train DATA fine-tunes the built-in model, and adapt also"
                     + " learns from unlabelled articles");
             Corpus corpus = columns.read(console, data);
+            earlier.requireTrainedOn(corpus);
             List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled, columns);
             training.preset(corpus, raw, seed, columns.forFilesLike(Objects.requireNonNull(data), true));
         }
@@ -310,17 +336,29 @@ public final class TrainCommand extends BaseCommand {
 
     private void train(Path from, Path to) throws IOException {
         if (!OptionValues.isDash(to)) {
-            TrainingOutput.requireFile(to);
-            train(from, to, true);
+            train(from, to, true, checkOutput(to));
             return;
         }
         try (TemporaryModel file = TemporaryModel.create()) {
-            train(from, file.path(), false);
-            console.out().write(Files.readAllBytes(file.path()));
+            train(from, file.path(), false, UnnamedModel.NONE);
+            if (exitCode == ExitCode.DONE) {
+                console.out().write(Files.readAllBytes(file.path()));
+            }
         }
     }
 
-    private void train(Path from, Path to, boolean toFile) throws IOException {
+    /** Checks that the model's files can be written, and returns what must be compared with the data first. */
+    private UnnamedModel checkOutput(Path to) throws IOException {
+        boolean isNamed = to.equals(output);
+        if (!multiLabel.isSelected() && Route.staysInTribuoFormat(method())) {
+            TrainingOutput files = TrainingOutput.ofTribuo(to);
+            return isNamed ? UnnamedModel.NONE : UnnamedModel.tribuo(files);
+        }
+        TrainingOutput.check(to);
+        return isNamed ? UnnamedModel.NONE : UnnamedModel.text(to);
+    }
+
+    private void train(Path from, Path to, boolean toFile, UnnamedModel earlier) throws IOException {
         Findings findings = new Findings();
         Corpus corpus;
         MultiLabelCorpus severalLabels = null;
@@ -331,11 +369,21 @@ public final class TrainCommand extends BaseCommand {
                 severalLabels = columns.readMultiLabel(console, from, multiLabel.separator());
             }
             corpus = severalLabels == null ? columns.readForTraining(console, from) : severalLabels.texts();
+            earlier.requireTrainedOn(corpus);
             Training training = severalLabels == null ? Training.of(corpus) : Training.ofMultiLabel(severalLabels);
             configure(training, corpus);
             training.options().progress = new Watch(bar, report.isWanted() ? findings : null);
             bar.restart(); // the time of encoding says nothing about the time that is left
-            result = training.run();
+            result = training.runDespiteObjection();
+        }
+        if (!anyway
+                && result.details() instanceof RunDetails.FineTuning run
+                && run.objection().isPresent()) {
+            String summary = TrainingText.unsaved(run, from);
+            console.describe(Headline.withMethod(summary, result.reason()), !toFile || report.instead());
+            console.complain(corpus.file() + ": " + run.objection().get() + " (--anyway writes the model)");
+            exitCode = ExitCode.BAD_INPUT;
+            return;
         }
         List<String> reading = columns.forFilesLike(from, !corpus.plain());
         TrainingOutput files = result.details().outcome().save(to);
@@ -366,6 +414,7 @@ public final class TrainCommand extends BaseCommand {
         addMethod(options);
         options.columns = columns.columns();
         options.bySite = heldOut == HeldOutGroup.SITE;
+        options.anyway = anyway;
         options.maxFeatures = compact;
         options.calibration = calibration;
         options.fineTuningOption = given(BASE_OPTIONS);

@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.MarkupModel;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.train.corpus.Hashes;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.markup.LabelledPage;
@@ -34,13 +36,15 @@ import picocli.CommandLine.Parameters;
                   parasift train-markup pages.jsonl -o markup.psm
                   parasift train-markup pages.jsonl --settings experiment.properties -o markup.psm""")
 public final class TrainMarkupCommand extends BaseCommand {
+    private static final String HASH = "sha256 ";
+
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "JSONL files of pages, optionally compressed.")
     private List<Path> files = List.of();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Model file to write (default: markup.psm).")
+            description = "Model file to write (default: markup.psm, unless that is a model of other data).")
     private Path output = Path.of("markup.psm");
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
@@ -51,13 +55,20 @@ public final class TrainMarkupCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+        if (!OptionValues.isDash(output)) {
+            TrainingOutput.requireWritable(output);
+        }
+        UnnamedModel earlier = spec.commandLine().getParseResult().hasMatchedOption("--output")
+                ? UnnamedModel.NONE
+                : UnnamedModel.markup(output);
         Settings settings = settingsFile.read(seed, console::say);
         List<LabelledPage> pages = new ArrayList<>();
         Map<String, String> manifest = new TreeMap<>();
         for (Path file : files) {
             pages.addAll(LabelledPage.read(file));
-            manifest.put("sha256 " + file.getFileName(), Hashes.sha256(Files.readAllBytes(file)));
+            manifest.put(HASH + file.getFileName(), Hashes.sha256(Files.readAllBytes(file)));
         }
+        earlier.requireHashes(key -> key.startsWith(HASH), Set.copyOf(manifest.values()));
         console.say("read      " + pages.size() + " pages");
         MarkupModel model = new MarkupTraining(pages, settings).fit(page -> true, manifest);
         int used = Integer.parseInt(model.manifest().getOrDefault("pages", "0"));

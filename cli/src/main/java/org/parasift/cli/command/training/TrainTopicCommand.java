@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.TopicModel;
@@ -24,6 +25,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.topic.OwnTopicTraining;
 import org.parasift.train.topic.TopicExample;
@@ -47,6 +49,8 @@ import picocli.CommandLine.Parameters;
                   parasift train-topic sahel/ other/ -o sahel.psm
                   parasift train-topic news.jsonl --label-column section --topic sport -o sport.psm""")
 public final class TrainTopicCommand extends BaseCommand {
+    private static final String DATA_HASH = "topic.sha256";
+
     private static final double TWO_SIDED_95 = 0.975;
 
     @Parameters(
@@ -67,7 +71,8 @@ public final class TrainTopicCommand extends BaseCommand {
             names = {"-o", "--output"},
             converter = OptionValues.ModelPath.class,
             paramLabel = "MODEL.psm",
-            description = "Model file, or - for standard output (default: topic.psm).")
+            description =
+                    "Model file, or - for standard output (default: topic.psm, unless that is a model of other data).")
     private Path output = Path.of("topic.psm");
 
     @Option(
@@ -102,6 +107,12 @@ public final class TrainTopicCommand extends BaseCommand {
     protected void run() throws IOException {
         check(recall > 0 && recall < 1, "--recall " + recall + " (expected above 0 and below 1)");
         check(topic == null || !topic.isBlank(), "--topic requires a name");
+        if (!OptionValues.isDash(output)) {
+            TrainingOutput.requireWritable(output);
+        }
+        UnnamedModel earlier = spec.commandLine().getParseResult().hasMatchedOption("--output")
+                ? UnnamedModel.NONE
+                : UnnamedModel.text(output);
         ModelOption base = new ModelOption(model);
         Model news = base.keepingMarkup(base.readNews(console));
         String stem = String.valueOf(output.getFileName()).replaceFirst("\\.psm$", "");
@@ -121,6 +132,9 @@ public final class TrainTopicCommand extends BaseCommand {
         List<Article> articles = examples.stream().map(TopicExample::article).toList();
         VectorTable table = vectors.read(console, articles).orElseGet(VectorTable::builtIn);
         OwnTopicTraining.Result result = train(new OwnTopicTraining(news, name, table, recall, seed), examples);
+        // The hash covers the cleaned articles, so only training can compute it.
+        String hash = result.model().manifest().getOrDefault(DATA_HASH, "");
+        earlier.requireHashes(DATA_HASH::equals, Set.of(hash));
         console.describe(
                 summary(source, result) + ModelOption.writeAndDescribe(console, result.model(), output),
                 OptionValues.isDash(output));

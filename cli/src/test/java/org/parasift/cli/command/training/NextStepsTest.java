@@ -47,7 +47,7 @@ class NextStepsTest {
     @Tag("ci")
     void labelsThatNoModelCanFollowAreCountedWithAnExample() throws IOException {
         Path labels = Files.writeString(folder.resolve("labels.csv"), StoryLossTest.conflictingLabels());
-        assertThat(train(labels, "--any-topic").succeeded().out())
+        assertThat(train(labels, "--any-topic", "--anyway").succeeded().out())
                 .containsPattern(
                         "missed {4}\\d+ labels? with the opposite label on the same text.* 'a\\d+', paragraph 1, '")
                 .containsPattern("\nlabels {4}followed: \\d+ of 20 for spam, \\d+ of 28 for story \\(built-in: ")
@@ -75,17 +75,19 @@ class NextStepsTest {
                         .succeeded()
                         .out())
                 .contains("chosen    fine-tuned")
-                .doesNotContain("REVERSED", "missed");
+                .doesNotContain("reversed", "missed");
     }
 
     @Test
     @Tag("slow")
     @Tag("ci")
-    void reversedLabelsGetAWarning() throws IOException {
-        assertThat(train(notices("spam", "on-topic", "Sign up for our newsletter and get %d stories free."))
-                        .succeeded()
-                        .out())
-                .contains("THE LABELS MAY BE REVERSED");
+    void reversedLabelsAreRefused() throws IOException {
+        Run run = train(notices("spam", "on-topic", "Sign up for our newsletter and get %d stories free."));
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("the labels seem reversed", "--anyway");
+        assertThat(run.out()).endsWith("wrote     nothing\n").doesNotContain("gain");
+        assertThat(folder.resolve("m.psm")).doesNotExist();
     }
 
     @Test
@@ -107,6 +109,10 @@ class NextStepsTest {
     @Test
     void swappedColumnsAreNamedAsTheCause() {
         assertThat(train(SECTIONS, "--text-column", "label", "--label-column", "text")
+                        .err())
+                .contains("as in a column of ids", "--label-column and --text-column");
+        assertThat(folder).isEmptyDirectory();
+        assertThat(train(SECTIONS, "--text-column", "label", "--label-column", "text", "--anyway")
                         .succeeded()
                         .out())
                 .contains("NO BETTER THAN GUESSING", "columns may be swapped", "\ngain      none");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,7 +93,7 @@ class OwnLabelsTest {
         assertThat(refused.err()).contains("--drop-label");
         assertThat(use("", "tune", SECTIONS, "--min-kept=0.9").err()).contains("--drop-label");
         assertThat(cleaned.out()).isEqualTo(SCIENCE + BUSINESS);
-        assertThat(cleaned.err()).contains("has never seen an article");
+        assertThat(cleaned.err()).doesNotContain("warning");
         assertThat(use(ARTICLE, "clean", "-", "--drop-label=sprot").err())
                 .contains("'sprot'", "business, science, sport");
     }
@@ -132,21 +131,6 @@ class OwnLabelsTest {
     @Test
     @Tag("slow")
     @Tag("ci")
-    @Tag("model")
-    void trainingSaysIfTheModelForgetsCommonSpam() throws IOException {
-        List<String> lines = Files.readAllLines(EXAMPLES.resolve("paragraphs.csv"));
-        List<String> twoSpamRows = Stream.concat(
-                        lines.stream().filter(line -> !line.startsWith("spam,")),
-                        lines.stream().filter(line -> line.startsWith("spam,")).limit(2))
-                .toList();
-
-        assertThat(train(Files.write(folder.resolve("two.csv"), twoSpamRows)).out())
-                .contains("warning   the saved model is worse than the built-in model on common spam");
-    }
-
-    @Test
-    @Tag("slow")
-    @Tag("ci")
     void rowsThatAreLeftOutAreNamed() throws IOException {
         String news = "The foreign ministers of Armenia and Azerbaijan met in Brussels to negotiate a peace treaty.";
         Path table = Files.writeString(
@@ -170,12 +154,12 @@ class OwnLabelsTest {
                         "held-out texts, compared with built-in",
                         "label F1  spam F1  on-topic recall",
                         "Tribuo's LibLinear")
-                .doesNotContain("is worse than");
+                .doesNotContain("clearly worse");
         assertThat(ModelFile.read(model()).manifest())
                 .containsKeys("choice.001", "choice.002", "choice.003")
                 .containsEntry("provenance.trainer.solver", "L2R_LR");
         assertThat(folder.resolve("model.metrics.json")).content().contains("\"choice\" : [", "\"texts+vectors\"");
-        assertThat(use("", "clean", EXAMPLES.resolve("news.txt")).err()).doesNotContain("never seen");
+        assertThat(use("", "clean", EXAMPLES.resolve("news.txt")).err()).doesNotContain("warning");
         assertThat(use("", "predict", table).err()).doesNotContain("use clean");
 
         train(table, "--from-scratch");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,12 +48,20 @@ public class StoryLossTest {
     }
 
     @Test
-    void trainWarns() {
+    void trainWritesNothingUnasked() {
         Path report = root.resolve("report.html");
-        Run run = Run.in(
-                root, "", "train", labels, "--any-topic", "--drop-threshold=0.6", "-o", model, "--report", report);
-        assertThat(run.succeeded().out())
-                .contains("warning   THIS MODEL LOSES STORY TEXT: it drops 4 of 28 story paragraphs instead of 0");
+        List<Object> command = new ArrayList<>(
+                List.of("train", labels, "--any-topic", "--drop-threshold=0.6", "-o", model, "--report", report));
+        String loss = "it drops 4 of 28 story paragraphs instead of 0";
+
+        Run refused = Run.in(root, "", command.toArray());
+        assertThat(refused.code()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(refused.err()).contains(loss);
+        assertThat(root.toFile().list()).containsExactly("labels.csv");
+
+        command.add("--anyway");
+        assertThat(Run.in(root, "", command.toArray()).succeeded().out()).contains(loss);
+        assertThat(model).exists();
         assertThat(report).content().containsPattern("to the largest: [.0-9]+%, ");
     }
 

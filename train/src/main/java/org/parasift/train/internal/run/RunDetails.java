@@ -13,6 +13,11 @@ import org.parasift.train.eval.Scores;
 public sealed interface RunDetails {
     Outcome outcome();
 
+    /** Says why the model should not be saved, if so. */
+    default Optional<String> objection() {
+        return Optional.empty();
+    }
+
     /**
      * A run from scratch.
      *
@@ -28,6 +33,7 @@ public sealed interface RunDetails {
      * @param selection the candidates, scored by their labels for single texts, and by what they remove for articles
      * @param removals the same candidates, always scored by what they remove
      * @param leftOut the spam rows that the saved model has not learned for articles
+     * @param objection why the model should not be saved; the outcome has it as a warning
      */
     record FineTuning(
             Outcome.SingleLabel outcome,
@@ -35,7 +41,8 @@ public sealed interface RunDetails {
             String baseName,
             ModelSelection selection,
             ModelSelection removals,
-            List<Example> leftOut)
+            List<Example> leftOut,
+            Optional<String> objection)
             implements RunDetails {
         public FineTuning {
             leftOut = List.copyOf(leftOut);

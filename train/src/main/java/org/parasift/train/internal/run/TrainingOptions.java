@@ -36,6 +36,9 @@ public final class TrainingOptions {
 
     public long seed = 1;
 
+    /** Whether to train on labels that look like ids, and to accept a model despite an objection. */
+    public boolean anyway;
+
     public TrainRun.Progress progress = (what, done, of) -> {};
 
     /** Supplies the model to fine-tune. Other routes do not call it. */

@@ -1,8 +1,11 @@
 package org.parasift.train.internal.run;
 
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
@@ -10,33 +13,84 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.JsonWriter;
 
 /** The files of a training run. The manifest and metrics are named after the model, so that models can share a folder. */
 public record TrainingOutput(Path model, Path manifest, Path metrics) {
-    /** Names the files of a {@code .psm} model, such as {@code topics.manifest.json} for {@code topics.psm}. */
-    static TrainingOutput of(Path model) {
-        requireFile(model);
+    /**
+     * Names the files of a {@code .psm} model, such as {@code topics.manifest.json} for {@code topics.psm}.
+     *
+     * @throws IOException if one cannot be written, or if the manifest or metrics would replace another kind of file
+     */
+    public static TrainingOutput of(Path model) throws IOException {
         String stem = String.valueOf(model.getFileName()).replaceFirst("\\.psm$", "");
-        return named(model, model.toAbsolutePath(), stem.equals("parasift") ? "" : stem + ".");
+        return checked(model, model.toAbsolutePath(), stem);
     }
 
-    /** Names the files of a Tribuo model. They keep its extension, to differ from those of a {@code .psm} model. */
-    static TrainingOutput ofTribuo(Path model) {
-        return named(model, model, model.getFileName() + ".");
+    /** Checks as {@link #of} does, before any time is spent on training. */
+    public static void check(Path model) throws IOException {
+        of(model);
     }
 
-    private static TrainingOutput named(Path model, Path sibling, String prefix) {
-        return new TrainingOutput(
-                model,
-                sibling.resolveSibling(prefix + "manifest.json"),
-                sibling.resolveSibling(prefix + "metrics.json"));
+    /** Does the same as {@link #of} for a Tribuo model. The names keep its extension, to differ from those of a {@code .psm} model. */
+    public static TrainingOutput ofTribuo(Path model) throws IOException {
+        return checked(model, model, String.valueOf(model.getFileName()));
     }
 
-    /** Rejects a folder as the model file, before any time is spent on training. */
-    public static void requireFile(Path model) {
-        if (Files.isDirectory(model)) {
-            throw new InputException(model.toString(), 0, "a folder", "a file to write the model to");
+    private static TrainingOutput checked(Path model, Path sibling, String stem) throws IOException {
+        requireWritable(model);
+        TrainingOutput files = new TrainingOutput(
+                model, sibling.resolveSibling(stem + ".manifest.json"), sibling.resolveSibling(stem + ".metrics.json"));
+        requireReplaceable(files.manifest, "/version.parasift", "manifest");
+        requireReplaceable(files.metrics, "/split/folds", "metrics");
+        return files;
+    }
+
+    /** Rejects a path that cannot be written, so that no time is spent on training. It creates no folder. */
+    public static void requireWritable(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new InputException(file.toString(), 0, "a folder", "a file to write the model to");
+        }
+        if (AtomicFile.isDevice(file)) {
+            return;
+        }
+        try {
+            Path target = AtomicFile.linked(file).toAbsolutePath();
+            Path folder = target.getParent();
+            while (folder != null && !Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+                folder = folder.getParent();
+            }
+            if (folder == null || !Files.isDirectory(folder)) {
+                throw new IOException(folder + " is not a folder");
+            }
+            // Permissions do not tell it all: the disk may be read-only, or the name too long.
+            Path trial = Files.createTempDirectory(folder, ".parasift");
+            try {
+                Files.delete(Files.createFile(trial.resolve(target.getFileName() + ".partial")));
+            } finally {
+                Files.delete(trial);
+            }
+        } catch (IOException e) {
+            throw new IOException(IoMessages.of(file.toString(), e), e);
+        }
+    }
+
+    /** Accepts a new file, or JSON with an entry that only training writes. */
+    private static void requireReplaceable(Path file, String ownEntry, String kind) throws IOException {
+        if (Files.exists(file) && !hasEntry(file, ownEntry)) {
+            throw new IOException(file + ": the model's " + kind + " would replace this file, which training did not"
+                    + " write (move it, or give the model another name)");
+        }
+        requireWritable(file);
+    }
+
+    private static boolean hasEntry(Path file, String pointer) throws IOException {
+        try {
+            return Files.isRegularFile(file)
+                    && !new ObjectMapper().readTree(file.toFile()).at(pointer).isMissingNode();
+        } catch (JacksonException e) {
+            return false;
         }
     }
 

@@ -1,0 +1,111 @@
+package org.parasift.cli.command.training;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.parasift.classify.MarkupModel;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.internal.multilabel.MultiLabelModel;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.run.TrainingOutput;
+
+/** Protects a model file that the user has not named. Only a model of the same data may replace it. */
+final class UnnamedModel {
+    /** Stands for an output that may be replaced, because the user has named it or it does not exist. */
+    static final UnnamedModel NONE = new UnnamedModel(Path.of(""), Optional.empty());
+
+    private static final String HASH = "data.sha256.";
+    private static final String HASH_OF_BASE = HASH + "base/";
+
+    private final Path file;
+    private final Optional<Map<String, String>> manifest;
+
+    private UnnamedModel(Path file, Optional<Map<String, String>> manifest) {
+        this.file = file;
+        this.manifest = manifest;
+    }
+
+    private interface ManifestReader {
+        Map<String, String> read() throws IOException;
+    }
+
+    /** Protects a text model, with one label or several. Like the next two methods, it throws if the file holds anything else. */
+    static UnnamedModel text(Path file) throws IOException {
+        return of(file, () -> {
+            byte[] bytes = Files.readAllBytes(file);
+            InputStream in = new ByteArrayInputStream(bytes);
+            return MultiLabelModel.startsLikeOne(bytes)
+                    ? MultiLabelClassifier.read(in).manifest()
+                    : ModelFile.read(in).manifest();
+        });
+    }
+
+    static UnnamedModel markup(Path file) throws IOException {
+        return of(
+                file,
+                () -> MarkupModel.read(new ByteArrayInputStream(Files.readAllBytes(file)))
+                        .manifest());
+    }
+
+    /** Tribuo's format has no manifest, so this reads the one next to the model. */
+    static UnnamedModel tribuo(TrainingOutput files) throws IOException {
+        return of(
+                files.model(),
+                () -> Files.exists(files.manifest())
+                        ? new ObjectMapper()
+                                .readValue(files.manifest().toFile(), new TypeReference<Map<String, String>>() {})
+                        : Map.of());
+    }
+
+    private static UnnamedModel of(Path file, ManifestReader reader) throws IOException {
+        if (!Files.exists(file)) {
+            return NONE;
+        }
+        try {
+            return new UnnamedModel(file, Optional.of(reader.read()));
+        } catch (ModelFormatException | JacksonException e) {
+            throw new IOException(refusal(file, "is not a model of this kind"), e);
+        }
+    }
+
+    /** Throws unless the model was trained on exactly these files, and on the same labels. */
+    void requireTrainedOn(Corpus corpus) throws IOException {
+        String labels = String.join(", ", corpus.labels());
+        require(entries -> entries.getOrDefault("data.labels", labels).equals(labels));
+        requireHashes(
+                key -> key.startsWith(HASH) && !key.startsWith(HASH_OF_BASE),
+                Set.copyOf(corpus.hashes().values()));
+    }
+
+    /** Throws unless the manifest has exactly these hashes under the selected keys. */
+    void requireHashes(Predicate<String> keys, Set<String> hashes) throws IOException {
+        require(entries -> entries.keySet().stream()
+                .filter(keys)
+                .map(entries::get)
+                .collect(Collectors.toSet())
+                .equals(hashes));
+    }
+
+    /** Throws unless the manifest passes a test for the same data. */
+    void require(Predicate<Map<String, String>> isOfSameData) throws IOException {
+        if (manifest.isPresent() && !isOfSameData.test(manifest.get())) {
+            throw new IOException(refusal(file, "is a model of other data"));
+        }
+    }
+
+    private static String refusal(Path file, String what) {
+        return file + ": the file exists, and " + what + " (name another with -o, or this one to replace it)";
+    }
+}

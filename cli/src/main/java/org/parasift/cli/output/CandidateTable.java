@@ -1,0 +1,63 @@
+package org.parasift.cli.output;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import org.parasift.train.ModelSelection;
+import org.parasift.train.ModelSelection.Candidate;
+import org.parasift.train.eval.Decisions;
+
+/**
+ * Formats the held-out scores of the models that a fine-tuning run compared.
+ *
+ * @param removals what the candidates remove, if the selection counts the labels of single texts
+ * @param story the label of the story
+ */
+record CandidateTable(
+        ModelSelection selection, Optional<ModelSelection> removals, boolean ofSingleTexts, String story) {
+    String text() {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(new ArrayList<>(List.of("model")));
+        selection.candidates().forEach(one -> rows.add(new ArrayList<>(List.of(one.name()))));
+        StringBuilder text = new StringBuilder();
+        if (ofSingleTexts) {
+            text.append("How well each model labels held-out texts (label F1), and cleans them (1 is perfect)\n");
+            addColumn(rows, "label F1", selection, Candidate::heldOut, Decisions::f1);
+            removals.ifPresent(removed -> addRemovals(rows, "", removed, Candidate::heldOut));
+        } else {
+            text.append("How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
+            addRemovals(rows, "", selection, Candidate::heldOut);
+        }
+        if (selection.candidates().stream().anyMatch(one -> one.unseenSites().isPresent())) {
+            addRemovals(rows, "unseen sites: ", selection, Candidate::unseenSites);
+        }
+        ScoreTable.table(text, rows);
+        return text.toString();
+    }
+
+    private void addRemovals(
+            List<List<String>> rows,
+            String prefix,
+            ModelSelection of,
+            Function<Candidate, Optional<Decisions>> counts) {
+        addColumn(rows, prefix + "spam F1", of, counts, Decisions::f1);
+        addColumn(rows, story + " recall", of, counts, Decisions::kept);
+    }
+
+    private static void addColumn(
+            List<List<String>> rows,
+            String heading,
+            ModelSelection of,
+            Function<Candidate, Optional<Decisions>> counts,
+            ToDoubleFunction<Decisions> metric) {
+        rows.get(0).add(heading);
+        for (int i = 0; i < of.candidates().size(); i++) {
+            Optional<Decisions> own = counts.apply(of.candidates().get(i));
+            rows.get(i + 1)
+                    .add(own.map(known -> Figures.score(metric.applyAsDouble(known)))
+                            .orElse("-"));
+        }
+    }
+}
