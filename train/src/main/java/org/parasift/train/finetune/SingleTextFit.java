@@ -52,6 +52,9 @@ final class SingleTextFit {
     /** A table with more spam rows than this per story row is filled up with sample story. */
     private static final int MOST_SPAM = 2;
 
+    /** A table with this many spam rows defines spam by itself, and is spared the time of a second fit. */
+    private static final int MANY_SPAM_ROWS = 1000;
+
     private static final String SAMPLE = "story sample";
 
     // The columns are the offset, the intercept, the inputs, the words, and then the subwords.
@@ -88,7 +91,7 @@ final class SingleTextFit {
                                 features, TrainingRow.isSpam(text), text.kind().equals(SAMPLE))))
                 .flatMap(Optional::stream)
                 .toList();
-        this.anchors = anchors(general, classifier);
+        this.anchors = spam < MANY_SPAM_ROWS ? anchors(general, classifier) : List.of();
     }
 
     private List<SingleTextRow> anchors(Model start, ParagraphClassifier extractor) {
