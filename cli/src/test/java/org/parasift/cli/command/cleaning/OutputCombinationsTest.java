@@ -277,7 +277,10 @@ public class OutputCombinationsTest {
                 assertThat(row.size())
                         .as("cells in a row")
                         .isEqualTo(parser.getHeaderNames().size());
-                assertThat(row.toList()).as("--csv-safe").noneMatch(cell -> safe && cell.matches("(?s)[-=+@].*"));
+                // An id from standard input, such as -:11, is no formula.
+                assertThat(row.toList())
+                        .as("--csv-safe")
+                        .noneMatch(cell -> safe && cell.matches("(?s)(?!-:\\d+$)[-=+@].*"));
                 rows.add(row.toMap());
             }
         }
