@@ -266,6 +266,10 @@ public final class ClassifyCorpus implements Callable<Integer> {
             console.say("done      nothing to resume in " + out + ", which is complete");
             return ExitCode.DONE;
         }
+        output.restrictTo(files);
+        if (skipped != null && rejects != null) {
+            skipped.restrictTo(files);
+        }
         // Loaded with -m, the saved model then classifies web pages as the built-in one does.
         Model shared = learnTemplates && model.isBuiltIn() ? read.withBuiltInMarkup() : read;
         TemplateCoverage coverage = new TemplateCoverage(typed("--templates").orElse(""), templateFile);

@@ -1,6 +1,7 @@
 package org.parasift.spark;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,11 +21,15 @@ import java.util.regex.Pattern;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.FsAction;
+import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.util.functional.FutureIO;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.write.Csv;
@@ -76,6 +81,21 @@ record CorpusOutput(Path folder, FileSystem files) {
             throw new InputException(name, 0, "a folder that contains unrelated files", "a new one");
         }
         return new CorpusOutput(path, files);
+    }
+
+    /** Closes a local folder to other users if some of them cannot read the input. */
+    void restrictTo(List<CorpusFile> inputs) throws IOException {
+        if (!(files instanceof LocalFileSystem local)) {
+            return;
+        }
+        List<String> names = inputs.stream()
+                .map(CorpusFile::name)
+                .filter(name -> new File(name).isFile())
+                .toList();
+        files.mkdirs(folder);
+        if (InputPermissions.of(names).areNarrowerThan(local.pathToFile(folder).toPath())) {
+            files.setPermission(folder, new FsPermission(FsAction.ALL, FsAction.NONE, FsAction.NONE));
+        }
     }
 
     /** Opens the folder for off-topic rows. Without a name, it is a work folder that is deleted when the run completes. */

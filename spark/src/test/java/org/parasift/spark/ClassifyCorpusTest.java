@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -180,6 +181,15 @@ class ClassifyCorpusTest {
                         .collectAsList()
                         .toString())
                 .isEqualTo("[[a:1,Troops; tanks,u1,007], [a:2,Talks,u2,]]");
+    }
+
+    @Test
+    void theOutputOfAPrivateFileIsPrivate() throws Exception {
+        Path table = Files.writeString(folder.resolve("a.csv"), "id,text\na,Troops crossed the border.\n");
+        Files.setPosixFilePermissions(table, PosixFilePermissions.fromString("rw-------"));
+        Path out = folder.resolve("out");
+        assertThat(Local.spark(table, out).code()).isZero();
+        assertThat(Files.getPosixFilePermissions(out)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test

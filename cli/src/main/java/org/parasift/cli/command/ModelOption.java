@@ -394,6 +394,7 @@ public final class ModelOption {
             console.out().write(bytes(model));
             console.out().flush();
         } else {
+            console.readers().createFolderAndRestrict(file);
             AtomicFile.writeToDisk(file, out -> ModelFile.write(model, out));
         }
     }

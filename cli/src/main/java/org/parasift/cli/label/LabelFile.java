@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.write.TableLines;
@@ -52,6 +53,8 @@ public final class LabelFile {
 
     private final Map<String, List<Example>> rows = new LinkedHashMap<>();
     private String state = "";
+
+    private InputPermissions readers = InputPermissions.EVERYONE;
 
     private LabelFile(Path path) {
         this.path = path;
@@ -99,6 +102,12 @@ public final class LabelFile {
         rows.putAll(Example.byArticle(corpus.examples()));
     }
 
+    /** Limits who can read the file once labels are saved, and returns this object. */
+    public LabelFile restrictedTo(InputPermissions permissions) {
+        readers = permissions;
+        return this;
+    }
+
     /** Returns the rows of each article in file order. */
     public Map<String, List<Example>> rows() {
         return rows;
@@ -131,6 +140,7 @@ public final class LabelFile {
         UnaryOperator<String> cell = value -> copied.contains(value) ? value : FormulaEscape.escape(value);
         table.forEach(row ->
                 lines.appendCells(text, used.stream().map(row::get).map(cell).toList()));
+        readers.createFolderAndRestrict(path);
         AtomicFile.writeToDisk(path, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
         state = state();
         rows.putAll(next);

@@ -7,7 +7,9 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.train.io.Notices;
 
 /**
@@ -44,6 +46,8 @@ public final class Console {
     private final RecordCounts counts = new RecordCounts();
     private String status = "";
     private @Nullable OutputFiles files;
+    private List<String> inputs = List.of();
+    private @Nullable InputPermissions readers;
 
     public Console(
             InputStream in, RecordOutput out, OutputStream err, Path root, Terminal terminal, boolean coloursWanted) {
@@ -161,6 +165,20 @@ public final class Console {
         if (replaced > 0) {
             complain(Figures.count(replaced, "malformed sequence") + " replaced by U+FFFD");
         }
+    }
+
+    /** Registers the files and folders from which the command's results are derived. */
+    public synchronized void reading(List<String> names) {
+        inputs = List.copyOf(names);
+        readers = null;
+    }
+
+    /** Returns who may read the command's results. The inputs are examined at the first call. */
+    public synchronized InputPermissions readers() throws IOException {
+        if (readers == null) {
+            readers = InputPermissions.of(inputs);
+        }
+        return readers;
     }
 
     /** Registers the files being written; {@link #end} leaves them resumable. */

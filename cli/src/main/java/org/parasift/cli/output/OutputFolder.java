@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import org.parasift.classify.internal.file.FileReplacement;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.document.Document;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
@@ -24,6 +25,7 @@ public final class OutputFolder implements AutoCloseable {
     private final Path folder;
     private final String suffix;
     private final FileChannel lock;
+    private InputPermissions readers = InputPermissions.EVERYONE;
     private final Set<String> names = new HashSet<>();
 
     /** Whether {@code Iran.txt} and {@code iran.txt} are two files; on macOS and Windows they are one. */
@@ -46,6 +48,11 @@ public final class OutputFolder implements AutoCloseable {
         } catch (IOException e) {
             throw new IOException(IoMessages.of(folder.toString(), e), e);
         }
+    }
+
+    /** Limits who can read the files that are written from now on. */
+    public void restrictTo(InputPermissions permissions) {
+        readers = permissions;
     }
 
     /** Returns a record's path in the folder: its input subfolder, and a name based on its id. */
@@ -133,6 +140,7 @@ public final class OutputFolder implements AutoCloseable {
     /** Writes a file. One that already has this content only gets a new date, which saves a flush to disk. */
     public void write(String name, byte[] bytes) throws IOException {
         Path file = folder.resolve(name);
+        readers.createFolderAndRestrict(file);
         if (!(Files.isReadable(file)
                 && has(name, bytes)
                 && file.toFile().setLastModified(System.currentTimeMillis()))) {

@@ -23,12 +23,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The users who can read every input of a run, and who may therefore read a file that quotes the input: everyone, one group, or
+ * The users who can read every input of a run, and who may therefore read its results: everyone, one group, or
  * only the owner. An input is protected by its own POSIX permissions and by those of the folders above it. Pipes protect nothing.
  */
 public final class InputPermissions {
     /** Admits only the owner of a file. */
     public static final InputPermissions OWNER = new InputPermissions(Set.of(Optional.empty()));
+
+    /** Restricts nothing. */
+    public static final InputPermissions EVERYONE = new InputPermissions(Set.of());
 
     /** For the input files that not everyone can read, the group that can, or empty if only the owner can. */
     private final Set<Optional<GroupPrincipal>> files;
@@ -66,19 +69,38 @@ public final class InputPermissions {
         if (!Files.isDirectory(folder) || Files.isDirectory(target)) {
             return;
         }
-        Set<Optional<GroupPrincipal>> groups = new HashSet<>(files);
-        Path real = folder.toRealPath();
-        folders.forEach((above, group) -> {
-            if (!real.startsWith(above)) { // otherwise it protects the new file too
-                groups.add(group);
-            }
-        });
+        // A file that exists passes its permissions on to its replacement.
+        restrict(Files.exists(target) ? target : FileReplacement.partial(target), folder);
+    }
+
+    /**
+     * Creates or changes a file so that only these users can read it.
+     *
+     * @param folder the existing folder in which it will end up
+     */
+    public void restrict(Path file, Path folder) throws IOException {
+        Set<Optional<GroupPrincipal>> groups = groupsIn(folder);
         if (!groups.isEmpty()) {
-            // A file that exists passes its permissions on to its replacement.
-            FileAccess.restrict(
-                    Files.exists(target) ? target : FileReplacement.partial(target),
-                    groups.size() == 1 ? groups.iterator().next() : Optional.empty());
+            FileAccess.restrict(file, groups.size() == 1 ? groups.iterator().next() : Optional.empty());
         }
+    }
+
+    /** Returns whether a file in an existing folder could be read by users who cannot read the input. */
+    public boolean areNarrowerThan(Path folder) throws IOException {
+        return !groupsIn(folder).isEmpty();
+    }
+
+    private Set<Optional<GroupPrincipal>> groupsIn(Path folder) throws IOException {
+        Set<Optional<GroupPrincipal>> groups = new HashSet<>(files);
+        if (!folders.isEmpty()) {
+            Path real = folder.toRealPath();
+            folders.forEach((above, group) -> {
+                if (!real.startsWith(above)) { // otherwise it protects the new file too
+                    groups.add(group);
+                }
+            });
+        }
+        return groups;
     }
 
     /** Like {@link #restrict}, for a writer that creates a missing folder. */

@@ -154,7 +154,7 @@ abstract class ArticleCommand extends BaseCommand {
 
     /** Opens the output and the other files, runs the body, and completes them. An interrupted run can be resumed. */
     final void withOutputFiles(List<Path> others, Supplier<String> command, FilesBody body) throws IOException {
-        output.write(others, resume, command, files -> {
+        output.write(console, others, resume, command, files -> {
             if (files != null) {
                 console.writing(files);
             }

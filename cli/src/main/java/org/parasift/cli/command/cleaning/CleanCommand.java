@@ -364,6 +364,7 @@ public final class CleanCommand extends ArticleCommand {
     private void cleanToFolder(InputReadings readings, Path path) throws IOException {
         try (FolderTarget into =
                 new FolderTarget(path, to.suffix(), input.names(), describe(recordSettings(), ""), isInPlace())) {
+            into.restrictTo(console.readers());
             TemplateCheckpoint checkpoint = TemplateCheckpoint.in(path, describeRun());
             if (FolderTarget.isPartlyReplaced(path)) {
                 finishReplacing(into);
@@ -433,7 +434,6 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private void withRecoveryFiles(SingleOutputOption.FilesBody body) throws IOException {
-        recovery.restrictTo(input.names());
         withOutputFiles(recovery.paths(), this::describeRun, files -> {
             recovery.failOnClosedPipe(files, report);
             body.write(files);

@@ -140,7 +140,8 @@ public final class PredictCommand extends BaseCommand {
                 predictor.fingerprint(),
                 separator,
                 allProbabilities + " " + csvSafe);
-        output.write(List.of(), resume, settings, files -> predict(predictor, new PredictedRows(options), files));
+        output.write(
+                console, List.of(), resume, settings, files -> predict(predictor, new PredictedRows(options), files));
     }
 
     private void predict(TextPredictor predictor, PredictedRows rows, @Nullable OutputFiles files) throws IOException {

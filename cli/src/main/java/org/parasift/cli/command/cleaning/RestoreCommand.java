@@ -7,9 +7,11 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -110,6 +112,7 @@ public final class RestoreCommand extends BaseCommand {
                 console.complain(path + ": cancelled an interrupted run, which had replaced only some of the files");
             }
             StagedFiles staged = StagedFiles.open(path, command, false);
+            InputPermissions readers = inPlace ? InputPermissions.EVERYONE : console.readers();
             ResultMarks results = new ResultMarks(path);
             ReplacementPlan plan;
             try {
@@ -118,7 +121,7 @@ public final class RestoreCommand extends BaseCommand {
                         throw new IOException(
                                 path.resolve(name) + ": --out-dir would overwrite " + ResultMarks.FOREIGN);
                     }
-                    stage(staged, path.resolve(name), name, original);
+                    stage(staged, path.resolve(name), name, original, readers);
                 });
                 plan = staged.prepare();
             } catch (IOException | RuntimeException e) {
@@ -129,12 +132,13 @@ public final class RestoreCommand extends BaseCommand {
         }
     }
 
-    private void stage(StagedFiles staged, Path file, String name, byte[] original) throws IOException {
+    private void stage(StagedFiles staged, Path file, String name, byte[] original, InputPermissions readers)
+            throws IOException {
         Optional<String> conflict = guard.conflict(file);
         if (conflict.isPresent()) {
             throw new IOException(name + ": --out-dir would overwrite " + conflict.get());
         }
-        if (!staged.add(name, original)) {
+        if (!staged.add(name, original, readers)) {
             throw new IOException(file + ": the log has two different originals for this file");
         }
     }
@@ -143,6 +147,11 @@ public final class RestoreCommand extends BaseCommand {
         console.counts().fail(reason);
         console.complain("not restored, because clean could not read it: " + reason);
         exitCode = ExitCode.BAD_INPUT;
+    }
+
+    @Override
+    protected List<String> sourceOptions() {
+        return List.of("--removed");
     }
 
     /** Restoring in place is allowed, since the result contains everything that the cleaned input did. */

@@ -37,6 +37,7 @@ final class JsonOption {
         } else {
             console.describe(text, false);
             if (json != null) {
+                console.readers().createFolderAndRestrict(json);
                 AtomicFile.write(json, JsonWriter.indented(figures.get()));
             }
         }

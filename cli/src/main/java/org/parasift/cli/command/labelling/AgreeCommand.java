@@ -124,7 +124,7 @@ public final class AgreeCommand extends BaseCommand {
     private void merge(Corpus first, Corpus second, Path to) throws IOException {
         first.requireArticles();
         second.requireArticles();
-        LabelFile file = LabelFile.open(to);
+        LabelFile file = LabelFile.open(to).restrictedTo(console.readers());
         if (!file.rows().isEmpty()) {
             throw new InputException(to.toString(), 0, "already contains labels", "a new file");
         }

@@ -98,7 +98,7 @@ public final class LabelCommand extends BaseCommand {
         }
         Path labels = Objects.requireNonNull(output);
         Model read = model.readNews(console);
-        LabelFile file = LabelFile.open(labels);
+        LabelFile file = LabelFile.open(labels).restrictedTo(console.readers());
         Labelling labelling = new Labelling(file, articles(read));
         if (labelling.size() == 0) {
             throw new InputException(String.join(", ", input.names()), 0, "no article", "at least one");

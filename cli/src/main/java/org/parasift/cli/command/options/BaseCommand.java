@@ -3,11 +3,13 @@ package org.parasift.cli.command.options;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.OptionValues;
@@ -15,6 +17,7 @@ import org.parasift.cli.internal.arguments.Hints;
 import org.parasift.cli.output.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -52,6 +55,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         if (input.isPresent()) {
             nestedOutputs.exclude(spec, input.get());
         }
+        console.reading(sources());
         guard = checkFiles();
         Optional<MarkedOutput> unnamed = unnamedOutput();
         nestedOutputs.tell(console);
@@ -60,6 +64,25 @@ public abstract class BaseCommand implements Callable<Integer> {
         nestedOutputs.markFinished();
         console.out().flush();
         return exitCode;
+    }
+
+    /** Lists the inputs from which the results are derived, and which determine who may read them. */
+    private List<String> sources() {
+        List<ArgSpec> arguments = new ArrayList<>(spec.positionalParameters());
+        for (String name : sourceOptions()) {
+            Optional.ofNullable(spec.findOption(name)).ifPresent(arguments::add);
+        }
+        return arguments.stream()
+                .flatMap(argument -> argument.stringValues().stream())
+                .toList();
+    }
+
+    /** Returns the options that name further such inputs. A model that is written contains the one that it starts from. */
+    protected List<String> sourceOptions() {
+        boolean writesModel = spec.options().stream()
+                .flatMap(option -> Stream.of(option.converters()))
+                .anyMatch(OptionValues.ModelPath.class::isInstance);
+        return writesModel ? List.of("--unlabelled", "--model") : List.of();
     }
 
     /** Returns the file whose name the command chooses because {@code -o} names a folder. It must not be the user's. */

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
@@ -19,7 +18,6 @@ import org.parasift.train.report.CleaningReport;
 import org.parasift.train.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The option that writes an HTML report. */
 public final class ReportOption {
@@ -30,9 +28,6 @@ public final class ReportOption {
             description =
                     "Write a self-contained HTML report, which quotes the input text. With -, it goes to standard output and any scores go to standard error.")
     private @Nullable Path file;
-
-    @Spec(Spec.Target.MIXEE)
-    private @Nullable CommandSpec verb;
 
     public boolean isWanted() {
         return file != null;
@@ -48,7 +43,7 @@ public final class ReportOption {
         if (instead()) {
             console.describe(html, false); // a closed pipe must not hide the exit code of the run
         } else if (file != null) {
-            restrict(file);
+            console.readers().createFolderAndRestrict(file);
             AtomicFile.write(file, html);
             console.say("report    " + file);
         }
@@ -60,23 +55,13 @@ public final class ReportOption {
             write(console, page.html(model, command));
             return;
         }
-        restrict(file);
+        console.readers().createFolderAndRestrict(file);
         AtomicFile.write(file, out -> {
             Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
             page.write(text, model, command);
             text.flush();
         });
         console.say("report    " + file);
-    }
-
-    /** Limits the report to those who can read the input that it quotes. */
-    private void restrict(Path report) throws IOException {
-        List<String> inputs = verb == null
-                ? List.of()
-                : verb.positionalParameters().stream()
-                        .flatMap(parameter -> parameter.stringValues().stream())
-                        .toList();
-        InputPermissions.of(inputs).createFolderAndRestrict(report);
     }
 
     /** Returns the command line in shell syntax, without machine-specific folders. */

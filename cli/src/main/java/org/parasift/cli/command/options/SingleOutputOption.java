@@ -126,17 +126,24 @@ public final class SingleOutputOption {
         return verb.name() + "." + (List.of("csv", "tsv", "jsonl", "json").contains(to) ? to : "txt");
     }
 
+    private boolean isInput(Path file) {
+        return Objects.requireNonNull(verb).positionalParameters().stream()
+                .flatMap(inputs -> inputs.stringValues().stream())
+                .anyMatch(input -> OverwriteGuard.same(file, Path.of(input)));
+    }
+
     /** Runs, and completes the file if there is one. */
     public void write(Console console, Body body) throws IOException {
-        write(List.of(), false, () -> "", files -> body.write(files == null ? console.out() : files.out(0)));
+        write(console, List.of(), false, () -> "", files -> body.write(files == null ? console.out() : files.out(0)));
     }
 
     /**
-     * Opens this file and the others, runs, and completes them.
+     * Opens this file and the others, runs, and completes them. They are no more readable than the input.
      *
      * @param command describes the run, which must be the same to resume it
      */
-    public void write(List<Path> others, boolean resume, Supplier<String> command, FilesBody body) throws IOException {
+    public void write(Console console, List<Path> others, boolean resume, Supplier<String> command, FilesBody body)
+            throws IOException {
         Optional<Path> folder = folder();
         if (folder.isPresent()) {
             Files.createDirectories(folder.get());
@@ -145,6 +152,11 @@ public final class SingleOutputOption {
         if (paths.isEmpty()) {
             body.write(null);
             return;
+        }
+        for (Path path : paths) {
+            if (!isInput(path)) { // a file that is changed in place keeps its permissions
+                console.readers().restrict(path);
+            }
         }
         try (OutputFiles files = OutputFiles.open(paths, resume, command.get())) {
             body.write(files);

@@ -64,7 +64,7 @@ public final class TokenizeCommand extends BaseCommand {
         input.emptyRows = true;
         input.blankLines = true;
         input.selectColumns(spec, console);
-        output.write(List.of(), resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);
+        output.write(console, List.of(), resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);
     }
 
     private void tokenize(@Nullable OutputFiles files) throws IOException {

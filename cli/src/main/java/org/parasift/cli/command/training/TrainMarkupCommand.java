@@ -80,6 +80,7 @@ public final class TrainMarkupCommand extends BaseCommand {
             model.write(bytes);
             console.out().write(bytes.toByteArray());
         } else {
+            console.readers().createFolderAndRestrict(output);
             AtomicFile.writeToDisk(output, model::write);
             console.say("wrote     " + output);
         }

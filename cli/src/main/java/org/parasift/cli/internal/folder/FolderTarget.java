@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.output.OutputFiles;
@@ -33,6 +34,8 @@ public final class FolderTarget implements Closeable {
 
     /** The marks of the new files that are staged, by name. */
     private final Map<String, String> stagedMarks = new LinkedHashMap<>();
+
+    private InputPermissions readers = InputPermissions.EVERYONE;
 
     /** Whether a resumed run skips as many records as the checkpoint of its log or rejects has. */
     private boolean resumesByCount;
@@ -61,6 +64,12 @@ public final class FolderTarget implements Closeable {
         this.settings = new FolderSettings(path, settings);
         this.marks = new ResultMarks(path);
         this.files = OutputFolder.open(path, suffix);
+    }
+
+    /** Limits who can read the new results. A file that is cleaned in place keeps its permissions. */
+    public void restrictTo(InputPermissions permissions) {
+        readers = permissions;
+        files.restrictTo(permissions);
     }
 
     /** Returns whether an interrupted run has replaced only some files of a folder. */
@@ -189,7 +198,7 @@ public final class FolderTarget implements Closeable {
         String mark = ResultMarks.of(input, content);
         if (isInput) {
             stagedMarks.put(name.path(), mark);
-            return staged.add(name.path(), content);
+            return staged.add(name.path(), content, readers);
         }
         settings.store();
         files.write(name.path(), content);
@@ -199,7 +208,7 @@ public final class FolderTarget implements Closeable {
 
     /** Stages the new content of an input, which remains the user's file. Returns false as {@link #write} does. */
     public boolean replace(Name name, byte[] content) throws IOException {
-        return staged.add(name.path(), content);
+        return staged.add(name.path(), content, InputPermissions.EVERYONE);
     }
 
     /** Flushes the staged files to disk. Call it after the last record. */

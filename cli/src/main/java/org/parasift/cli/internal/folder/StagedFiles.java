@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileAccess;
 import org.parasift.classify.internal.file.FileReplacement;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
 
@@ -94,8 +95,12 @@ public final class StagedFiles implements Closeable {
         return true;
     }
 
-    /** Stages the new content of a file. Returns false if the file already has other content under another name, such as a link. */
-    public boolean add(String name, byte[] content) throws IOException {
+    /**
+     * Stages the new content of a file. Returns false if the file already has other content under another name, such as a link.
+     *
+     * @param readers who may read the file
+     */
+    public boolean add(String name, byte[] content, InputPermissions readers) throws IOException {
         Path file = folder.resolve(name);
         if (AtomicFile.isDevice(file)) {
             AtomicFile.write(file, out -> out.write(content));
@@ -111,6 +116,8 @@ public final class StagedFiles implements Closeable {
             if (staged.isChange()) {
                 requireReplaceable(target);
             }
+            // A file that exists passes its permissions on to its replacement.
+            readers.restrict(Files.exists(target) ? target : staging.content(staged), folder);
             files.put(target, staged);
             return true;
         } catch (IOException e) {

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.Console;
@@ -70,20 +69,6 @@ public record RecoveryFiles(
                 : RemovalLog.isOfOther(namedLog, inPlace.replaced());
     }
 
-    /** Limits the files to those who can read the inputs. Call it before they are opened. */
-    public void restrictTo(List<String> inputs) throws IOException {
-        if (isEmpty()) {
-            return;
-        }
-        InputPermissions permissions = InputPermissions.of(inputs);
-        for (Path path : paths()) {
-            permissions.restrict(path);
-        }
-        if (rejects != null) {
-            rejects.restrictFolderTo(permissions);
-        }
-    }
-
     /** Keeps the reader of one output from ending the others quietly. A report comes last, so its own reader may. */
     public void failOnClosedPipe(@Nullable OutputFiles files, ReportOption report) {
         if (isEmpty() && !report.isWanted()) {
@@ -100,7 +85,7 @@ public record RecoveryFiles(
     /** Connects the rejects to their file, or opens their folder. */
     public void open(@Nullable OutputFiles files) throws IOException {
         if (rejects != null) {
-            rejects.open(files, first + paths().size() - 1);
+            rejects.open(files, first + paths().size() - 1, console.readers());
         }
     }
 

@@ -31,7 +31,6 @@ public final class Rejects implements Closeable {
     private final boolean isFolder;
     private final boolean csvSafe;
     private final @Nullable OutputFormat named;
-    private InputPermissions permissions = InputPermissions.OWNER;
     private @Nullable RejectsFolder folder;
     private @Nullable OriginalRecords records;
     private @Nullable OutputFiles outputs;
@@ -54,15 +53,10 @@ public final class Rejects implements Closeable {
         return isFolder ? Optional.empty() : Optional.of(path);
     }
 
-    /** Sets who may read the files of a folder. */
-    void restrictFolderTo(InputPermissions readers) {
-        permissions = readers;
-    }
-
     /** Opens the folder, or takes the file's output from {@code files} at the given index. */
-    void open(@Nullable OutputFiles files, int index) throws IOException {
+    void open(@Nullable OutputFiles files, int index, InputPermissions readers) throws IOException {
         if (isFolder || files == null) {
-            folder = new RejectsFolder(path, csvSafe, permissions);
+            folder = new RejectsFolder(path, csvSafe, readers);
         } else {
             outputs = files;
             outputIndex = index;

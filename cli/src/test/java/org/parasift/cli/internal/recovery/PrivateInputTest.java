@@ -16,11 +16,12 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.FolderState;
 import org.parasift.cli.testing.Samples;
 
-/** Logs, rejects, reports and checkpoints are no more readable than the input that they quote. */
+/** Results, models, logs, rejects, reports and checkpoints are no more readable than their input. */
 @DisabledOnOs(OS.WINDOWS)
 class PrivateInputTest {
     private static final String PRIVATE = "rw-------";
@@ -90,8 +91,68 @@ class PrivateInputTest {
         assertThat(mode("page.html")).isEqualTo(PRIVATE);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "clean @/in -o @/out/clean.txt",
+                "clean @/in --out-dir @/out",
+                "classify @/in -o @/out/rows.csv.gz",
+                "predict @/in -o @/out/",
+                "tokenize @/in -o @/out/tokens.txt",
+                "explain @/in/a.txt -o @/out/why.txt",
+                "templates @/in -o @/out/templates.csv",
+                "evaluate @/d.csv --json @/out/new/scores.json",
+                "agree @/d.csv @/d.csv -o @/out/both.csv"
+            })
+    void everyResultIsPrivate(String command) throws IOException {
+        Files.copy(Run.SEEDS.resolve("labels.csv"), root.resolve("d.csv"));
+        Files.createDirectory(root.resolve("out"));
+        chmod("d.csv", PRIVATE);
+        chmod("in/a.txt", PRIVATE);
+        Run.in(root, "", (Object[]) words(command)).succeeded();
+        assertThat(modesIn("out")).containsOnly(PRIVATE);
+    }
+
+    @Test
+    void resultsOfAnEarlierRunAreClosedToOthers() throws IOException {
+        Object[] command = clean("@/in --out-dir @/out");
+        Run.in(root, "", command).succeeded();
+        assertThat(modesIn("out")).containsOnly("rw-r--r--");
+        chmod("in/a.txt", PRIVATE);
+        Run.in(root, "", command).succeeded();
+        assertThat(modesIn("out")).containsOnly(PRIVATE);
+    }
+
+    @Test
+    void filesThatAreChangedInPlaceKeepTheirModesButCopiesAndNewFilesArePrivate() throws IOException {
+        Files.writeString(root.resolve("in/page.html"), "<html><body><p>" + Samples.TALKS + "</p></body></html>");
+        chmod("in/sub/b.txt", PRIVATE);
+        Run.in(root, "", (Object[]) clean("@/in --out-dir @/in --removed @/log"))
+                .succeeded();
+        assertThat(List.of(mode("in/a.txt"), mode("in/page.txt"))).containsExactly("rw-r--r--", PRIVATE);
+
+        chmod("in/sub/b.txt", "rw-r--r--");
+        chmod("in/page.txt", "rw-r--r--");
+        Run.in(root, "", (Object[]) words("restore @/in --removed @/log --out-dir @/again"))
+                .succeeded();
+        assertThat(modesIn("again")).as("as private as the log").containsOnly(PRIVATE);
+        Run.in(root, "", (Object[]) words("restore @/in --removed @/log --out-dir @/in"))
+                .succeeded();
+        assertThat(mode("in/a.txt")).isEqualTo("rw-r--r--");
+    }
+
+    private List<String> modesIn(String folder) throws IOException {
+        return FolderState.of(root.resolve(folder)).values().stream()
+                .map(FolderState.File::permissions)
+                .toList();
+    }
+
     private String[] clean(String arguments) {
-        return Stream.of(("clean --threads=1 " + arguments).split(" ", -1))
+        return words("clean --threads=1 " + arguments);
+    }
+
+    private String[] words(String command) {
+        return Stream.of(command.split(" ", -1))
                 .map(word -> word.replace("@", root.toString()))
                 .toArray(String[]::new);
     }
