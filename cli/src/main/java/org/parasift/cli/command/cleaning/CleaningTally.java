@@ -29,8 +29,7 @@ record CleaningTally(
         @Nullable Rejects rejects,
         OverwriteGuard guard,
         @Nullable CleaningReport report,
-        boolean usesTemplates,
-        boolean skipsOffTopic) {
+        boolean usesTemplates) {
     /** Prepares an article for the report, if there is one, while the worker thread still holds its analysis. */
     @Nullable
     Reported prepare(Document.Text text, CleanedArticle result) {

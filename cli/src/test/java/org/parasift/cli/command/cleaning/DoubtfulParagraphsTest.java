@@ -145,7 +145,7 @@ class DoubtfulParagraphsTest {
                     .isEmpty();
             assertThat(browser.complaints()).isEmpty();
         }
-        Run again = Run.in(root, "", splitByShell(command.substring(command.indexOf(" clean "))));
+        Run again = Run.in(root, "", splitByShell(command.substring(command.indexOf(" clean ")) + " --to text"));
         assertThat(again.succeeded().out()).contains(STORY, OFFER).doesNotContain("maybe");
     }
 
