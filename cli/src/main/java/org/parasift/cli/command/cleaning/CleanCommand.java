@@ -483,8 +483,7 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private RecordCleaner recordCleaner() {
-        CleaningTally tally =
-                new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates());
+        CleaningTally tally = new CleaningTally(cleaner, outcomes, summary, rejects, guard, page, usesTemplates());
         ClientBatches batches = new ClientBatches(coverage, model.templateWarnings());
         return new RecordCleaner(
                 cleaner,
