@@ -213,8 +213,12 @@ final class ArticleFields {
 
     /** Returns the field by which the records so far may or may not be paragraphs, if any. */
     private Optional<Field> ambiguousField() {
-        // Longer texts with one article's name may be its sections, or its versions.
-        boolean mayBeParts = hasMostly(shortLines) || (namesOneArticle() && !articles.hasOnlyCategories());
+        // Long lines with one article's name may be its sections, or its versions. Texts of several lines have their
+        // own
+        // context, so for them only the folds are at stake.
+        boolean mayBeSections =
+                namesOneArticle() && !articles.hasOnlyCategories() && (isLabelled() || hasMostly(singleLines));
+        boolean mayBeParts = hasMostly(shortLines) || mayBeSections;
         if (resemblesParagraphs() || (mayBeParts && mostlyRecur(articles) && !isPlaceholderTitle())) {
             return Optional.of(Field.ARTICLE);
         }

@@ -82,19 +82,21 @@ class ArticleFieldsTest {
                 "id,paragraph,text/a,0,x/a,1,y/a,2,z => id",
                 "article,text/sport,x/politics,y/sport,z => article",
                 "article,text/a1,x/,y/,v/a2,z/,w/,u => article",
-                "doc_id,text/7,\"x~x\"/7,\"y~y\"/7,\"z~z\" => doc_id",
+                "doc_id,text/7,x~/7,y~/7,z~ => doc_id",
             })
     void anAmbiguousTableIsRefusedBeforeItsFirstRow(String table, String column) throws IOException {
-        String rows = table.replace('~', '\n') + "/";
+        String rows = table.replace("~", " and so on".repeat(100)) + "/";
         assertThatThrownBy(reader(rows, "article", "paragraph")::next)
                 .hasMessageContaining("--article-column '" + column + "' to join them, or --article-column \"\"");
         assertThat(joined(rows, "", "paragraph")).doesNotContain("[");
     }
 
     @Test
-    void wholeArticlesStaySeparateIfTheyShareAUrlOrCategory() throws IOException {
+    void wholeArticlesStaySeparateIfTheyShareAUrlCategoryOrId() throws IOException {
         String rows = ",text/news,\"x\nx\"/news,\"y\ny\"/news,\"z\nz\"";
         assertThat(joined("url" + rows, "article", "paragraph")).isEqualTo("x\nx y\ny z\nz");
+        assertThat(joined("doc_id" + rows.replace("news", "7"), "article", "paragraph"))
+                .isEqualTo("x\nx y\ny z\nz");
         assertThat(joined("article" + rows, "article", "paragraph")).isEqualTo("x\nx y\ny z\nz");
     }
 

@@ -158,7 +158,8 @@ class CorpusReaderTest {
                 Arguments.of(
                         "duplicate paragraph",
                         "article,paragraph,label,text\nx,0,a,one\ny,0,a,two\nx,0,b,three\n",
-                        ":4: paragraph 0 of article 'x' a second time (expected each paragraph once; first in line 2)"),
+                        ":4: paragraph 0 of article 'x' a second time (expected each paragraph once; first in line 2;"
+                                + " see --paragraph-column)"),
                 Arguments.of(
                         "gap in numbering",
                         "article,paragraph,label,text\nx,0,a,one\nx,2,a,two\n",
