@@ -109,7 +109,8 @@ public final class MultiLabelRun {
         TrainingOutput.check(output);
         Trained run = train(corpus, candidates, seed, progress);
         Outcome.MultiLabel outcome = run.outcome();
-        List<Path> files = outcome.save(output).all();
+        List<Path> files =
+                outcome.save(output, TrainingOutput.readersOf(corpus.texts())).all();
         int steps = candidates.size() * outcome.split().folds() + 1;
         progress.step("done", steps, steps);
         return new Result(outcome.classifier(), outcome.split(), run.tried(), run.chosen(), outcome.warnings(), files);

@@ -284,7 +284,7 @@ public final class TrainRun {
     }
 
     static Result save(Outcome.SingleLabel outcome, Path file) throws IOException {
-        TrainingOutput files = outcome.save(file);
+        TrainingOutput files = outcome.save(file, TrainingOutput.readersOf(outcome.corpus()));
         return new Result(
                 outcome.corpus(),
                 outcome.split(),

@@ -246,7 +246,7 @@ public final class Training {
         RunDetails details =
                 multiLabel == null ? new Routes(corpus, options).run(route) : Routes.multiLabel(multiLabel, options);
         Interrupts.check();
-        return new TrainingResult(details, route.reason(), notes);
+        return new TrainingResult(corpus, details, route.reason(), notes);
     }
 
     /** Rejects a column of ids or of texts, from which nothing can be learned, and which takes very long to train on. */

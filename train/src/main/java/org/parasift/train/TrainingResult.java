@@ -7,11 +7,13 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.RunDetails;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.tribuo.classification.Label;
 
 /**
@@ -22,12 +24,14 @@ import org.tribuo.classification.Label;
  * {@link IllegalStateException} that names the right method.
  */
 public final class TrainingResult {
+    private final Corpus data;
     private final RunDetails details;
     private final Outcome outcome;
     private final String reason;
     private final List<String> warnings;
 
-    TrainingResult(RunDetails details, String reason, List<String> notesOnData) {
+    TrainingResult(Corpus data, RunDetails details, String reason, List<String> notesOnData) {
+        this.data = data;
         this.details = details;
         this.outcome = details.outcome();
         this.reason = reason;
@@ -86,7 +90,8 @@ public final class TrainingResult {
     }
 
     /**
-     * Writes the model, and next to it {@code NAME.manifest.json} and {@code NAME.metrics.json}.
+     * Writes the model, and next to it {@code NAME.manifest.json} and {@code NAME.metrics.json}. They are no more
+     * readable than the file of the training data.
      *
      * @param file {@code NAME.psm}, or {@code NAME.tribuo} for a {@link #tribuoModel}
      * @throws IllegalArgumentException if the suffix is that of the other format
@@ -97,7 +102,7 @@ public final class TrainingResult {
         if (!file.toString().endsWith(suffix) && file.toString().matches("(?s).*\\.(psm|tribuo)")) {
             throw new IllegalArgumentException(file + " (expected the suffix " + suffix + " for this model)");
         }
-        outcome.save(file);
+        outcome.save(file, TrainingOutput.readersOf(data));
     }
 
     /**

@@ -19,6 +19,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.GuessingCheck;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.parasift.train.tribuo.internal.TribuoFit;
@@ -47,7 +48,8 @@ public final class TribuoRun {
      */
     public static Result run(Corpus data, TrainRun.Settings settings, TrainRun.Progress progress) throws IOException {
         Outcome.Tribuo outcome = outcome(data, settings, progress);
-        List<Path> files = outcome.save(settings.output()).all();
+        List<Path> files =
+                outcome.save(settings.output(), TrainingOutput.readersOf(data)).all();
         return new Result(outcome.split(), outcome.evaluation(), outcome.warnings(), files);
     }
 

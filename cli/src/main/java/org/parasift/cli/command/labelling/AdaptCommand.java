@@ -25,6 +25,7 @@ import org.parasift.train.adapt.SiteAdapter;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.LabelAgreement;
@@ -86,6 +87,9 @@ public final class AdaptCommand extends BaseCommand {
     @Override
     protected void run() throws IOException {
         Path to = Objects.requireNonNull(output);
+        if (!OptionValues.isDash(to)) {
+            TrainingOutput.requireWritable(to);
+        }
         Model read = model.readNews(console);
         List<RawArticle> crawl = labels == null
                 ? UnlabelledArticles.readWhereApplicable(console, unlabelled, columns.readOptions())

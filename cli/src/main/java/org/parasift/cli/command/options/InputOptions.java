@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.cli.internal.columns.InputColumns;
-import org.parasift.cli.internal.run.InputPreview;
+import org.parasift.cli.internal.columns.InputPreview;
 import org.parasift.cli.output.Console;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Format;

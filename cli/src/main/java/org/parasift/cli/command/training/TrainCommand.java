@@ -386,7 +386,7 @@ public final class TrainCommand extends BaseCommand {
             return;
         }
         List<String> reading = columns.forFilesLike(from, !corpus.plain());
-        TrainingOutput files = result.details().outcome().save(to);
+        TrainingOutput files = result.details().outcome().save(to, console.readers());
         if (result.details() instanceof RunDetails.MultiLabel run) {
             multiLabel.print(
                     console,

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.FolderState;
 import org.parasift.cli.testing.Samples;
+import org.parasift.train.Training;
 
 /** Results, models, logs, rejects, reports and checkpoints are no more readable than their input. */
 @DisabledOnOs(OS.WINDOWS)
@@ -111,6 +112,16 @@ class PrivateInputTest {
         chmod("in/a.txt", PRIVATE);
         Run.in(root, "", (Object[]) words(command)).succeeded();
         assertThat(modesIn("out")).containsOnly(PRIVATE);
+    }
+
+    @Test
+    void aModelIsAsPrivateAsItsTrainingData() throws IOException {
+        Path data = Files.copy(Run.PROJECT.resolve("docs/examples/sections.csv"), root.resolve("d.csv"));
+        chmod("d.csv", PRIVATE);
+        Run.in(root, "", (Object[]) words("train @/d.csv --trainer logistic -o @/out/command.psm"))
+                .succeeded();
+        Training.of(data).run().save(root.resolve("out/library.psm"));
+        assertThat(modesIn("out")).hasSize(6).containsOnly(PRIVATE);
     }
 
     @Test

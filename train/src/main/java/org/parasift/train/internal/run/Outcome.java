@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sketches;
@@ -24,8 +25,8 @@ public sealed interface Outcome {
     /** Returns caveats about the data, the model and the scores. */
     List<String> warnings();
 
-    /** Writes the model, and next to it its manifest and metrics. */
-    TrainingOutput save(Path file) throws IOException;
+    /** Writes the model, and next to it its manifest and metrics, for those who can read the data. */
+    TrainingOutput save(Path file, InputPermissions readers) throws IOException;
 
     /**
      * A model that gives each text or paragraph one label.
@@ -49,14 +50,14 @@ public sealed interface Outcome {
         }
 
         @Override
-        public TrainingOutput save(Path file) throws IOException {
+        public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
             SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
             if (manifest.containsKey("base")) {
                 // The sketches of the base model's thousands of articles stay in the model file.
                 manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());
             }
             TrainingOutput files = TrainingOutput.of(file);
-            files.write(out -> ModelFile.write(model, out), manifest, metrics);
+            files.write(readers, out -> ModelFile.write(model, out), manifest, metrics);
             return files;
         }
     }
@@ -69,9 +70,10 @@ public sealed interface Outcome {
         }
 
         @Override
-        public TrainingOutput save(Path file) throws IOException {
+        public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
             TrainingOutput files = TrainingOutput.of(file);
             files.write(
+                    readers,
                     classifier::write,
                     new TreeMap<>(classifier.manifest()),
                     TrainingOutput.withSplit(scores.toJson(), split));
@@ -92,9 +94,9 @@ public sealed interface Outcome {
         }
 
         @Override
-        public TrainingOutput save(Path file) throws IOException {
+        public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
             TrainingOutput files = TrainingOutput.ofTribuo(file);
-            files.write(model::write, manifest, TrainingOutput.metrics(evaluation, split));
+            files.write(readers, model::write, manifest, TrainingOutput.metrics(evaluation, split));
             return files;
         }
     }

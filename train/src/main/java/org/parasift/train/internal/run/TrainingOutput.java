@@ -9,6 +9,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import org.parasift.classify.internal.file.InputPermissions;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
@@ -108,12 +110,22 @@ public record TrainingOutput(Path model, Path manifest, Path metrics) {
         return json;
     }
 
+    /** Returns who can read the file or folder of a corpus. Texts from memory restrict nothing. */
+    public static InputPermissions readersOf(Corpus corpus) throws IOException {
+        return corpus.hashes().isEmpty() ? InputPermissions.EVERYONE : InputPermissions.of(List.of(corpus.file()));
+    }
+
     public List<Path> all() {
         return List.of(model, manifest, metrics);
     }
 
     /** Writes each file atomically. */
-    void write(AtomicFile.Content content, SortedMap<String, String> entries, ObjectNode scores) throws IOException {
+    void write(
+            InputPermissions readers, AtomicFile.Content content, SortedMap<String, String> entries, ObjectNode scores)
+            throws IOException {
+        for (Path file : all()) {
+            readers.createFolderAndRestrict(file);
+        }
         AtomicFile.writeToDisk(model, content);
         AtomicFile.write(manifest, JsonWriter.indented(entries));
         AtomicFile.write(metrics, JsonWriter.indented(scores));

@@ -1,4 +1,4 @@
-package org.parasift.cli.internal.run;
+package org.parasift.cli.internal.columns;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
