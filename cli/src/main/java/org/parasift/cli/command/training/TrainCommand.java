@@ -230,6 +230,7 @@ public final class TrainCommand extends BaseCommand {
                         + " (otherwise, use the suffix .psm)");
         Path page = spec.findOption("--report").getValue();
         if (page != null && !report.instead()) {
+            check(!Files.isDirectory(page), "--report " + page + " is a folder (expected a file)");
             TrainingOutput.requireWritable(page);
         }
         openEncoder();

@@ -55,7 +55,7 @@ class TrainingBaselineTest {
     @Test
     void groupsAreMentionedOnlyIfArticlesShareSentences() throws IOException {
         assertThat(run("train", articles(6), "--recipe=words")).contains("by article: 6 articles, 6 folds\n");
-        assertThat(run("train", articles(3), "--recipe=words"))
+        assertThat(run("train", articles(3), "--recipe=words", "-o", root.resolve("m.psm")))
                 .contains("by article: 6 articles in 3 groups (those that share sentences stay together), 3 folds\n");
     }
 
