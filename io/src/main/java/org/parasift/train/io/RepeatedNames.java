@@ -64,7 +64,7 @@ final class RepeatedNames {
 
     /** Returns the number of texts that share their name with an earlier, different one. */
     long repeats() {
-        return texts.size() - names.size();
+        return (long) texts.size() - names.size();
     }
 
     /** Returns the {@link #repeats} as a fraction of the different texts. */

@@ -8,3 +8,5 @@
  */
 @NullMarked
 package org.parasift.cli.internal.folder;
+
+import org.jspecify.annotations.NullMarked;

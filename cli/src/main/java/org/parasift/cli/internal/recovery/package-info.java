@@ -7,3 +7,5 @@
  */
 @NullMarked
 package org.parasift.cli.internal.recovery;
+
+import org.jspecify.annotations.NullMarked;

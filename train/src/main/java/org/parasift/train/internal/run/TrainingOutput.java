@@ -110,9 +110,9 @@ public record TrainingOutput(Path model, Path manifest, Path metrics) {
         return json;
     }
 
-    /** Returns who can read the file or folder of a corpus. Texts from memory restrict nothing. */
+    /** Returns who can read the file or folder of a corpus. A name that is no file, as for a list, restricts nothing. */
     public static InputPermissions readersOf(Corpus corpus) throws IOException {
-        return corpus.hashes().isEmpty() ? InputPermissions.EVERYONE : InputPermissions.of(List.of(corpus.file()));
+        return InputPermissions.of(List.of(corpus.file()));
     }
 
     public List<Path> all() {
