@@ -57,8 +57,9 @@ class TemplatesTest {
     }
 
     private static Local.Run attempt(Object in, Path out, Object... options) throws IOException {
-        return Local.spark(Stream.concat(Stream.of(in, out, "--any-topic", "--to=jsonl"), Stream.of(options))
-                .toArray());
+        return Local.spark(
+                Stream.concat(Stream.of(in, out, "--any-topic", "--lenient", "--to=jsonl"), Stream.of(options))
+                        .toArray());
     }
 
     private static Local.Run run(Object in, Path out, Object... options) throws IOException {

@@ -140,7 +140,7 @@ class StreamColumnsTest {
     }
 
     @Test
-    void aFileThatWasNotExaminedGetsAWarning() throws IOException {
+    void aLateFileOfAFolderGetsItsOwnColumn() throws IOException {
         Path folder = Files.createDirectory(root.resolve("in"));
         for (int i = 10; i < 40; i++) {
             Files.writeString(folder.resolve(i + ".csv"), table("story", SENTENCE, 1));
@@ -149,7 +149,7 @@ class StreamColumnsTest {
         assertThat(Run.in(root, "", "classify", folder, "--from", "csv")
                         .succeeded()
                         .err())
-                .contains("last.csv: column 'story' holds numbers");
+                .contains("last.csv: the text is read from 'headline'");
     }
 
     @Test

@@ -64,7 +64,10 @@ final class BinaryTableReader extends DataReader {
                     "paragraph rows, as in the first sheet; --article-column \"\" reads all rows as separate texts");
         }
         if (!inArticles() && table.layout.inArticles()) {
-            notices.add("paragraph rows are read as separate texts, like the first sheet", place(record.line()));
+            throw new MalformedDataException(
+                    0,
+                    "paragraph rows in sheet " + MalformedDataException.quote(table.sheet),
+                    "separate texts, as in the first sheet; --article-column \"\" reads all rows as separate texts");
         }
         return record;
     }

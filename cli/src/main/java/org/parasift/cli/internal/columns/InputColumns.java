@@ -75,7 +75,8 @@ public final class InputColumns implements ColumnSelector {
     @Override
     public Selection select(String name, InputStream bytes, ReadOptions options) throws IOException {
         boolean isPipe = InputTables.isPipe(name);
-        if ((!isPipe && isShared()) || !InputTables.mayHaveColumns(options.format())) {
+        if (!InputTables.mayHaveColumns(options.format())
+                || (!isPipe && files.columns().fits(name, options, columns.request()))) {
             return new Selection(bytes, options);
         }
         InputStream whole = bytes;

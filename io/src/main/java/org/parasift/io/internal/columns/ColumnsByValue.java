@@ -40,7 +40,8 @@ public final class ColumnsByValue implements ColumnSelector {
         if (files == null) {
             files = choose(InputTables.files(localNames, options), request);
         }
-        current = files.isShared() ? files : choose(InputTables.files(List.of(name), options), request);
+        current =
+                files.fits(name, options, request) ? files : choose(InputTables.files(List.of(name), options), request);
         return new Selection(bytes, current.applyTo(options));
     }
 

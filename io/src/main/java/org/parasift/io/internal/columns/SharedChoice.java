@@ -1,9 +1,11 @@
 package org.parasift.io.internal.columns;
 
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
@@ -23,6 +25,8 @@ public record SharedChoice(Map<Field, String> changes, Map<Field, String> record
 
     /** If so many files need no change, the others are not opened. */
     private static final int EXAMINED_FILES = 20;
+
+    private static final Set<Format> EXAMINED_AGAIN = Set.of(Format.CSV, Format.TSV, Format.JSONL);
 
     /** Examines the files. */
     public static SharedChoice of(List<TableSource> files, ColumnRequest request) {
@@ -48,6 +52,25 @@ public record SharedChoice(Map<Field, String> changes, Map<Field, String> record
                 .findFirst()
                 .map(first -> new SharedChoice(first.changes(), first.recorded(), notes, true))
                 .orElseGet(() -> new SharedChoice(Map.of(), Map.of(), notes, true));
+    }
+
+    /**
+     * Returns whether a file is read with this choice. It may be one that was not examined. A second look would cost too much
+     * for Parquet and Excel, and for the single records that {@code .json} files usually hold.
+     */
+    public boolean fits(String file, ReadOptions options, ColumnRequest request) throws IOException {
+        boolean isCheap = Format.of(file).filter(EXAMINED_AGAIN::contains).isPresent() && !file.endsWith(".json");
+        if (!isShared || !isCheap) {
+            return isShared;
+        }
+        for (TableSource table : InputTables.files(List.of(file), options)) {
+            ColumnChoice own = ColumnChoice.of(table, request);
+            if (!own.changes().equals(changes)
+                    && (!own.lacksTexts() || !own.changes().isEmpty())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the notices as messages, each starting with the names of files. */
