@@ -55,31 +55,46 @@ public final class UseModels {
         ParagraphClassifier classifier = ParagraphClassifier.of(model);
         Article article = Article.of("a", List.of("Troops leave the border", "Read more", "Troops leave the border"));
         for (Verdict verdict : classifier.classify(article)) {
-            say("verdict", verdict.paragraph().index() + " " + verdict.label() + " " + verdict.decision() + " "
-                    + (verdict.probability() == verdict.probability(verdict.label())) + " " + verdict.probability("other"));
+            say(
+                    "verdict",
+                    verdict.paragraph().index() + " " + verdict.label() + " " + verdict.decision() + " "
+                            + (verdict.probability() == verdict.probability(verdict.label())) + " "
+                            + verdict.probability("other"));
         }
         Verdict alone = classifier.classifyText("nothing known");
         Probabilities probabilities = alone.probabilities();
-        say("prior", round(probabilities.of("spam")) + " " + round(probabilities.get(0)) + " " + probabilities.labels() + " "
-                + round(probabilities.toArray()[1]) + " " + !probabilities.toString().isEmpty());
+        say(
+                "prior",
+                round(probabilities.of("spam")) + " " + round(probabilities.get(0)) + " " + probabilities.labels() + " "
+                        + round(probabilities.toArray()[1]) + " "
+                        + !probabilities.toString().isEmpty());
         Explanation why = classifier.explain(article, 1);
         double sum = 0;
         for (Reason reason : why.reasons()) {
             sum += reason.contribution();
         }
         Reason strongest = why.strongest(1).get(0);
-        say("explanation", why.label() + " " + why.output() + " " + (sum == why.score()) + " " + strongest.feature() + " "
-                + (strongest.value() > 0) + " " + why.verdict().label());
+        say(
+                "explanation",
+                why.label() + " " + why.output() + " " + (sum == why.score()) + " " + strongest.feature() + " "
+                        + (strongest.value() > 0) + " " + why.verdict().label());
         Session session = classifier.session();
         session.open(article);
         say("session", session.paragraphs() + " " + session.classify(1) + " " + (session.probability(1) > 0.5));
         session.open("nothing known");
-        say("session of a text", session.paragraphs() + " " + session.classify(0) + " " + round(session.probability(1)));
+        say(
+                "session of a text",
+                session.paragraphs() + " " + session.classify(0) + " " + round(session.probability(1)));
         session.open("xx nothing known".toCharArray(), 3, 16);
         say("session of chars", session.classify(0) + " " + round(session.probability(1)));
-        say("model", model.labels() + " " + model.link() + " " + model.size() + " " + model.trees().isPresent() + " "
-                + model.judgesSubject() + " " + (model.anySubject() == model) + " " + model.smoothing().isPresent() + " "
-                + model.knowledge().equals(Knowledge.NONE) + " " + model.recipe().equals(RECIPE));
+        say(
+                "model",
+                model.labels() + " " + model.link() + " " + model.size() + " "
+                        + model.trees().isPresent() + " "
+                        + model.judgesSubject() + " " + (model.anySubject() == model) + " "
+                        + model.smoothing().isPresent() + " "
+                        + model.knowledge().equals(Knowledge.NONE) + " "
+                        + model.recipe().equals(RECIPE));
         for (int row = 0; row < model.size(); row++) {
             if (model.key(row) == key[1]) {
                 say("weight", round(model.weight(row, 0)) + " " + round(model.weight(row, 1)));
@@ -90,27 +105,52 @@ public final class UseModels {
                 .withManifest(Map.of("made", "by hand"))
                 .withNames(Map.of(key[1], "repetition:equal"))
                 .withGolden(List.of("Read more", "Troops"));
-        say("dressed", dressed.policy().drop() + " " + ((Calibration.Platt) dressed.calibration()).slope() + " " + dressed.manifest() + " "
-                + dressed.names().values());
+        say(
+                "dressed",
+                dressed.policy().drop() + " " + ((Calibration.Platt) dressed.calibration()).slope() + " "
+                        + dressed.manifest() + " " + dressed.names().values());
         say("compact", dressed.compact(2).size());
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ModelFile.write(dressed, out);
         Model read = ModelFile.read(new ByteArrayInputStream(out.toByteArray()));
-        say("written and read", read.manifest() + " " + read.size() + " " + read.policy().equals(dressed.policy()));
+        say(
+                "written and read",
+                read.manifest() + " " + read.size() + " " + read.policy().equals(dressed.policy()));
 
         Model weighted = Model.linear(
-                FeatureRecipe.texts().with(Weighting.TFIDF), List.of("a", "b", "c"), Link.ONE_VS_REST, new double[] {1, 2, 3},
-                new long[] {1}, new double[] {1, 2, 3}, Idf.of(new long[] {1}, new float[] {1}));
-        say("three labels with idf", ParagraphClassifier.of(weighted).classifyText("x").label());
+                FeatureRecipe.texts().with(Weighting.TFIDF),
+                List.of("a", "b", "c"),
+                Link.ONE_VS_REST,
+                new double[] {1, 2, 3},
+                new long[] {1},
+                new double[] {1, 2, 3},
+                Idf.of(new long[] {1}, new float[] {1}));
+        say(
+                "three labels with idf",
+                ParagraphClassifier.of(weighted).classifyText("x").label());
         Model plain = Model.linear(
-                FeatureRecipe.texts(), LABELS, Link.SOFTMAX, new double[] {0, 1}, new long[0], new double[0], Knowledge.NONE);
-        say("no features", ParagraphClassifier.of(plain).classifyText("").label());
-        refuses("labels that are not sorted", () -> Model.linear(
-                FeatureRecipe.texts(), List.of("b", "a"), Link.SOFTMAX, new double[2], new long[0], new double[0]));
+                FeatureRecipe.texts(),
+                LABELS,
+                Link.SOFTMAX,
+                new double[] {0, 1},
+                new long[0],
+                new double[0],
+                Knowledge.NONE);
+        say("no features", ParagraphClassifier.of(plain).classifyText("zzz").label());
+        refuses(
+                "labels that are not sorted",
+                () -> Model.linear(
+                        FeatureRecipe.texts(),
+                        List.of("b", "a"),
+                        Link.SOFTMAX,
+                        new double[2],
+                        new long[0],
+                        new double[0]));
     }
 
     private static void trees() {
-        FeatureRecipe recipe = FeatureRecipe.parse("recipe 1\ntokens\nrepetition\nweighting tf=binary idf=no norm=none\n");
+        FeatureRecipe recipe =
+                FeatureRecipe.parse("recipe 1\ntokens\nrepetition\nweighting tf=binary idf=no norm=none\n");
         List<String> columns = recipe.compile().columns();
         int equal = columns.indexOf("repetition:equal");
         Trees one = Trees.builder(columns, new double[] {-1})
@@ -122,14 +162,23 @@ public final class UseModels {
                 .build();
         float[] row = new float[columns.size()];
         row[equal] = 1;
-        say("trees", one.outputs() + " " + one.size() + " " + one.columns().equals(columns) + " " + one.score(row) + " "
-                + one.asked() + " " + Arrays.toString(two.score(new float[][] {row})) + " " + one.times(2).score(row) + " "
-                + two.difference().outputs());
+        say(
+                "trees",
+                one.outputs() + " " + one.size() + " " + one.columns().equals(columns) + " " + one.score(row) + " "
+                        + one.asked() + " " + Arrays.toString(two.score(new float[][] {row})) + " "
+                        + one.times(2).score(row) + " "
+                        + two.difference().outputs());
         Split split = new Split(0, 1f, false, new Leaf(1, 2), new Leaf(2, 3));
-        say("node", split.cover() + " " + split.column() + " " + split.threshold() + " " + split.missingBelow() + " "
-                + ((Leaf) split.below()).value() + " " + split.other().cover());
-        Model model = Model.trees(recipe, LABELS, Link.EITHER, two, Knowledge.NONE).with(new RunSmoothing(1, 0.5));
-        say("either", model.trees().isPresent() + " " + model.smoothing().get().output() + " " + model.smoothing().get().step());
+        say(
+                "node",
+                split.cover() + " " + split.column() + " " + split.threshold() + " " + split.missingBelow() + " "
+                        + ((Leaf) split.below()).value() + " " + split.other().cover());
+        Model model =
+                Model.trees(recipe, LABELS, Link.EITHER, two, Knowledge.NONE).with(new RunSmoothing(1, 0.5));
+        say(
+                "either",
+                model.trees().isPresent() + " " + model.smoothing().get().output() + " "
+                        + model.smoothing().get().step());
         Article article = Article.of("a", List.of("The same line", "The same line"));
         for (Verdict verdict : ParagraphClassifier.of(model).classify(article)) {
             say("verdict of trees", verdict.label() + " " + round(verdict.probability("spam")));
@@ -144,24 +193,40 @@ public final class UseModels {
         isotonic.apply(pair);
         double[] three = {0.2, 0.3, 0.5};
         each.apply(three);
-        say("calibrations", round(platt.apply(0.5)) + " " + round(isotonic.apply(0.5)) + " " + round(pair[1]) + " "
-                + round(three[0] + three[1] + three[2]) + " " + each.labels() + Calibration.NONE.labels() + platt.labels() + " "
-                + isotonic.from() + isotonic.to());
+        say(
+                "calibrations",
+                round(platt.apply(0.5)) + " " + round(isotonic.apply(0.5)) + " " + round(pair[1]) + " "
+                        + round(three[0] + three[1] + three[2]) + " " + each.labels() + Calibration.NONE.labels()
+                        + platt.labels() + " "
+                        + isotonic.from() + isotonic.to());
         double[] scores = {0, 1};
         Link.SOFTMAX.apply(scores);
         double[] either = {-3, 1};
         Link.EITHER.apply(either);
         say("links", round(scores[1]) + " " + round(either[1]) + " " + Link.valueOf("ONE_VS_REST"));
         DecisionPolicy policy = new DecisionPolicy("spam", 0.2, 0.5);
-        say("policy", policy.decide(0.1) + " " + policy.decide(0.2) + " " + policy.decide(0.5) + " "
-                + DecisionPolicy.STANDARD.dropLabel() + " " + List.of(Decision.KEEP, Decision.REVIEW, Decision.DROP) + " "
-                + policy.dropLabel() + policy.review());
+        say(
+                "policy",
+                policy.decide(0.1) + " " + policy.decide(0.2) + " " + policy.decide(0.5) + " "
+                        + DecisionPolicy.STANDARD.dropLabel() + " "
+                        + List.of(Decision.KEEP, Decision.REVIEW, Decision.DROP) + " "
+                        + policy.dropLabel() + policy.review());
         refuses("policy upside down", () -> new DecisionPolicy("spam", 0.6, 0.5));
         refuses("slope below 0", () -> new Calibration.Platt(-1, 0));
-        Verdict verdict = new Verdict(new Paragraph(0, 0, 0, 1), "spam", 0.9, Decision.DROP,
-                ParagraphClassifier.of(Model.linear(FeatureRecipe.texts(), LABELS, Link.SOFTMAX, new double[2], new long[0], new double[0]))
-                        .classifyText("x").probabilities());
-        say("explanation by hand", new Explanation(verdict, "spam", 0, 1, List.of(new Reason("bias", 1, 1))).strongest(5).size());
+        Verdict verdict = new Verdict(
+                new Paragraph(0, 0, 0, 1),
+                "spam",
+                0.9,
+                Decision.DROP,
+                ParagraphClassifier.of(Model.linear(
+                                FeatureRecipe.texts(), LABELS, Link.SOFTMAX, new double[2], new long[0], new double[0]))
+                        .classifyText("x")
+                        .probabilities());
+        say(
+                "explanation by hand",
+                new Explanation(verdict, "spam", 0, 1, List.of(new Reason("bias", 1, 1)))
+                        .strongest(5)
+                        .size());
     }
 
     private static void files() throws IOException {
@@ -180,7 +245,9 @@ public final class UseModels {
         } catch (IOException e) {
             say("a missing file", "IOException");
         }
-        say("exceptions", new ModelFormatException("x").getMessage() + new ModelFormatException("y", null).getMessage());
+        say(
+                "exceptions",
+                new ModelFormatException("x").getMessage() + new ModelFormatException("y", null).getMessage());
     }
 
     private static Map<String, Long> keys(String... paragraphs) {

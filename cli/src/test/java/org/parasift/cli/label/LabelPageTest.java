@@ -98,7 +98,7 @@ class LabelPageTest {
                     "document.querySelector('.command, #tried p') && !document.getElementById('try').ariaDisabled");
             assertThat(browser.value("document.activeElement.id")).isEqualTo("try");
             assertThat(served.models)
-                    .as("so few articles show no model to be worse")
+                    .as(browser.value("document.getElementById('tried').textContent"))
                     .hasSize(1);
             assertThat(browser.value("document.querySelector('.command code').textContent"))
                     .isEqualTo("parasift clean -m site.psm crawl/");

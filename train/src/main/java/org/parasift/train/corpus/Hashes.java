@@ -5,7 +5,6 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import org.parasift.features.hash.FeatureKeys;
 
 /** Hashes that identify input data. */
 public final class Hashes {
@@ -27,10 +26,24 @@ public final class Hashes {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c > ' ' && !Character.isSpaceChar(c)) {
-                hash = FeatureKeys.mix(hash, Character.toLowerCase(c));
+                hash = mix(hash, Character.toLowerCase(c));
             }
         }
         return hash;
+    }
+
+    /** Returns a hash of a feature's name. Stored models depend on it. */
+    public static long ofName(String name) {
+        long hash = 0;
+        for (int i = 0; i < name.length(); i++) {
+            hash = mix(hash, name.charAt(i));
+        }
+        return hash;
+    }
+
+    private static long mix(long hash, char next) {
+        long mixed = (hash ^ next) * 0x9E3779B97F4A7C15L;
+        return mixed ^ (mixed >>> 32);
     }
 
     /** Returns the hexadecimal SHA-256 hash of everything read from a stream. Call it only once. */

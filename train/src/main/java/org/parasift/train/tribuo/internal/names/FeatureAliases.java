@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
-import org.parasift.features.hash.FeatureKeys;
+import org.parasift.train.corpus.Hashes;
 import org.tribuo.Example;
 import org.tribuo.Feature;
 import org.tribuo.classification.Label;
@@ -47,6 +47,6 @@ public final class FeatureAliases {
     }
 
     private static long key(Feature feature) {
-        return FeatureKeys.of(feature.getName());
+        return Hashes.ofName(feature.getName());
     }
 }
