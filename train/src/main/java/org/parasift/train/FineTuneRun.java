@@ -133,7 +133,7 @@ public final class FineTuneRun {
         TrainingOutput.check(settings.output());
         RunDetails.FineTuning run =
                 train(new TuningData(corpus, CleaningLabels.STANDARD), settings, base, options, progress);
-        Training.refuse(corpus, run.objection());
+        Objections.refuse(corpus, run.objection());
         Result result = new Result(TrainRun.save(run.outcome(), settings.output()), run.selection());
         int steps = corpus.plain() ? TableRun.STEPS : STEPS;
         progress.step("done", steps, steps);

@@ -3,6 +3,7 @@ package org.parasift.train;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.PairedComparison;
@@ -131,5 +132,12 @@ record Objections(String baseName, CleaningLabels labels, SamplingUnits units, l
 
     private static boolean isLostStory(Prediction row) {
         return !isSpam(row) && row.isWrong();
+    }
+
+    /** Throws if there is an objection to a model of this corpus. */
+    static void refuse(Corpus corpus, Optional<String> objection) {
+        if (objection.isPresent()) {
+            throw corpus.invalid(objection.get(), "labels that improve the model; Training.anyway() accepts these");
+        }
     }
 }

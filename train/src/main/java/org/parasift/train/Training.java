@@ -212,15 +212,9 @@ public final class Training {
     public TrainingResult run() {
         TrainingResult result = runDespiteObjection();
         if (!options.anyway) {
-            refuse(corpus, result.details().objection());
+            Objections.refuse(corpus, result.details().objection());
         }
         return result;
-    }
-
-    static void refuse(Corpus corpus, Optional<String> objection) {
-        if (objection.isPresent()) {
-            throw corpus.invalid(objection.get(), "labels that improve the model; Training.anyway() accepts these");
-        }
     }
 
     /**

@@ -97,9 +97,10 @@ class LabelPageTest {
             browser.await(
                     "document.querySelector('.command, #tried p') && !document.getElementById('try').ariaDisabled");
             assertThat(browser.value("document.activeElement.id")).isEqualTo("try");
-            assertThat(served.models)
-                    .as(browser.value("document.getElementById('tried').textContent"))
-                    .hasSize(1);
+            // With four articles, one borderline paragraph decides whether the page asks first. See ModelPanelTest.
+            browser.value("document.getElementById('anyway')?.click()");
+            browser.await("document.querySelector('.command') !== null");
+            assertThat(served.models).hasSize(1);
             assertThat(browser.value("document.querySelector('.command code').textContent"))
                     .isEqualTo("parasift clean -m site.psm crawl/");
             assertThat(browser.value("document.documentElement.scrollWidth - document.documentElement.clientWidth"))

@@ -23,7 +23,7 @@ final class Regions {
     /** Returns whether most labels in some cells are places. One is not enough, because the other label of {@code NO} may be {@code YES}. */
     static boolean areMostOf(Collection<String> cells) {
         List<String> labels = cells.stream()
-                .flatMap(cell -> Stream.of(cell.split(MultiLabelCorpus.SEPARATOR, -1)))
+                .flatMap(cell -> Stream.of(cell.split(";", -1)))
                 .map(String::strip)
                 .distinct()
                 .toList();

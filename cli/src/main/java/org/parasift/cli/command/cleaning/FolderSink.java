@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.cli.internal.folder.EarlierResults;
 import org.parasift.cli.internal.folder.FolderNames;
-import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.internal.folder.FolderTarget;
+import org.parasift.cli.internal.folder.RecordFile;
 import org.parasift.cli.internal.folder.ResultMarks;
 import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.run.DocumentRun;
@@ -77,7 +77,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     private CleanedRecord clean(Document document) {
-        Name name = names.of(document);
+        RecordFile name = names.of(document);
         try {
             return document instanceof Document.Text
                             && target.isFinished(name, () -> checksum(document))
@@ -103,7 +103,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     /** Returns whether a source in the folder cannot be replaced, and the file for its result is protected. */
-    private boolean mayBeEarlierResult(Name name) {
+    private boolean mayBeEarlierResult(RecordFile name) {
         return name.obstacle().isPresent() && conflict(name).isPresent();
     }
 
@@ -124,7 +124,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
 
     /** Writes an article, unless an interrupted run has finished it and the result is null. Returns its log line. */
     private String write(Document.Text text, @Nullable CleanedArticle result, Entry entry) throws IOException {
-        Name name = names.of(text);
+        RecordFile name = names.of(text);
         boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
         Optional<String> conflict = conflict(name);
         if (conflict.isPresent() && !omitted) {
@@ -169,7 +169,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     /** Stages an article's own file. That of an omitted article is staged unchanged, so that an edit is noticed. */
-    private String replace(Name name, Entry entry, boolean omitted) throws IOException {
+    private String replace(RecordFile name, Entry entry, boolean omitted) throws IOException {
         byte[] original = Files.readAllBytes(target.path().resolve(name.path()));
         if (!target.replace(name, omitted ? original : entry.text().getBytes(StandardCharsets.UTF_8))) {
             return fail(name, OTHER_RESULT);
@@ -182,18 +182,18 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     /** Describes the input or output that a record's file would replace, other than its own source. */
-    private Optional<String> conflict(Name name) {
+    private Optional<String> conflict(RecordFile name) {
         return name.inPlace()
                 ? Optional.empty()
                 : cleaning.tally().guard().conflict(target.path().resolve(name.path()));
     }
 
-    private String fail(Name name, String cause) {
+    private String fail(RecordFile name, String cause) {
         run.fail(name.path() + ": " + cause);
         return "";
     }
 
-    private void noteUnreplaced(Name name, String source) {
+    private void noteUnreplaced(RecordFile name, String source) {
         if (target.isInput() && name.obstacle().isPresent() && !source.equals(lastUnreplaced)) {
             String cause = name.obstacle().get();
             unreplaced.add("not cleaned in place, because " + cause + "; each result is a new file", source);
@@ -208,7 +208,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
 
     @Override
     public void skip(Document document) throws IOException {
-        Name name = names.of(document);
+        RecordFile name = names.of(document);
         if (document instanceof Document.Text text && mayBeEarlierResult(name)) {
             Optional<CleanedRecord> cleaned = DocumentRun.repeat(text, this::clean);
             if (cleaned.isPresent()) {

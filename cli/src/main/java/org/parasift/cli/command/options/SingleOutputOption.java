@@ -15,6 +15,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.internal.read.FolderFiles;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -126,10 +127,16 @@ public final class SingleOutputOption {
         return verb.name() + "." + (List.of("csv", "tsv", "jsonl", "json").contains(to) ? to : "txt");
     }
 
-    private boolean isInput(Path file) {
-        return Objects.requireNonNull(verb).positionalParameters().stream()
-                .flatMap(inputs -> inputs.stringValues().stream())
-                .anyMatch(input -> OverwriteGuard.same(file, Path.of(input)));
+    private boolean isInput(Path file) throws IOException {
+        for (ArgSpec inputs : Objects.requireNonNull(verb).positionalParameters()) {
+            for (String name : inputs.stringValues()) {
+                Path input = Path.of(name);
+                if (Files.exists(file) && Files.exists(input) && Files.isSameFile(file, input)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Runs, and completes the file if there is one. */

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
-import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.Documents;
@@ -32,7 +31,7 @@ public final class EarlierResults {
     }
 
     /** Returns whether an article's file already has this result, and remembers the file if so. */
-    public boolean recognize(Document.Text source, Name name, String result) throws IOException {
+    public boolean recognize(Document.Text source, RecordFile name, String result) throws IOException {
         if (!folder.has(name.path(), result.getBytes(StandardCharsets.UTF_8))) {
             return false;
         }

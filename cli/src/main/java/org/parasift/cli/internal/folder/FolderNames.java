@@ -28,15 +28,6 @@ public final class FolderNames {
     /** For each input file in the folder, why it cannot be cleaned in place. */
     private final Map<String, Optional<String>> obstacles = new ConcurrentHashMap<>();
 
-    /**
-     * A record's file.
-     *
-     * @param path the path relative to the folder
-     * @param inPlace whether this is the record's own source, which may be replaced
-     * @param obstacle why the source cannot be replaced, if it is in the folder
-     */
-    public record Name(String path, boolean inPlace, Optional<String> obstacle) {}
-
     public FolderNames(FolderTarget target, ReadOptions options, OutputFormat format) {
         this.target = target;
         this.folder = target.path();
@@ -45,19 +36,19 @@ public final class FolderNames {
         this.format = format;
     }
 
-    public Name of(Document document) {
+    public RecordFile of(Document document) {
         String byId = byId(document);
         if (!(document instanceof Document.Text text) || text.origin().file().equals(Documents.STANDARD_INPUT)) {
-            return new Name(byId, false, Optional.empty());
+            return new RecordFile(byId, false, Optional.empty());
         }
         Path source = Path.of(text.origin().file());
         String own = text.origin().folder() + source.getFileName();
         boolean hasOwnName = isSource(own, source);
         if (!hasOwnName && !isSource(byId, source)) {
-            return new Name(byId, false, Optional.empty());
+            return new RecordFile(byId, false, Optional.empty());
         }
         Optional<String> obstacle = obstacle(text.origin());
-        return new Name(hasOwnName && obstacle.isEmpty() ? own : byId, obstacle.isEmpty(), obstacle);
+        return new RecordFile(hasOwnName && obstacle.isEmpty() ? own : byId, obstacle.isEmpty(), obstacle);
     }
 
     /** Only a record that is written as Markdown gets its suffix, because other text is not escaped. */

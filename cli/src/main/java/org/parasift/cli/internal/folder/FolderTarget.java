@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.options.OverwriteGuard;
-import org.parasift.cli.internal.folder.FolderNames.Name;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.document.ReadOptions;
@@ -169,14 +168,14 @@ public final class FolderTarget implements Closeable {
     }
 
     /** Returns whether an earlier run without a checkpoint has finished a file, from an input with this checksum. Thread-safe. */
-    public boolean isFinished(Name name, Supplier<String> input) throws IOException {
+    public boolean isFinished(RecordFile name, Supplier<String> input) throws IOException {
         return keepsFiles
                 && settings.isFinished(name.path())
                 && (marks.isResultOf(name.path(), input.get()) || (settings.isAdopted() && !marks.has(name.path())));
     }
 
     /** Keeps the result of a record that an interrupted run has finished. Returns false if there is none to apply. */
-    public boolean keep(Name name) throws IOException {
+    public boolean keep(RecordFile name) throws IOException {
         if (name.inPlace() && !staged.isContinued()) {
             throw new IOException(path + ": the files that the interrupted run staged are missing"
                     + " (start again without --resume)");
@@ -185,7 +184,7 @@ public final class FolderTarget implements Closeable {
     }
 
     /** Returns whether a new result would replace no file of the user's. */
-    public boolean mayWrite(Name name, byte[] content) throws IOException {
+    public boolean mayWrite(RecordFile name, byte[] content) throws IOException {
         return marks.mayWrite(name.path(), content);
     }
 
@@ -194,7 +193,7 @@ public final class FolderTarget implements Closeable {
      *
      * @param input the checksum of the record
      */
-    public boolean write(Name name, byte[] content, String input) throws IOException {
+    public boolean write(RecordFile name, byte[] content, String input) throws IOException {
         String mark = ResultMarks.of(input, content);
         if (isInput) {
             stagedMarks.put(name.path(), mark);
@@ -207,7 +206,7 @@ public final class FolderTarget implements Closeable {
     }
 
     /** Stages the new content of an input, which remains the user's file. Returns false as {@link #write} does. */
-    public boolean replace(Name name, byte[] content) throws IOException {
+    public boolean replace(RecordFile name, byte[] content) throws IOException {
         return staged.add(name.path(), content, InputPermissions.EVERYONE);
     }
 

@@ -15,7 +15,6 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.markdown.FrontMatter;
-import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.TableRow;
 
@@ -231,7 +230,7 @@ public final class CleanedRecords {
         String rest = text.cleanedText(result);
         StringBuilder out = new StringBuilder(head);
         for (int i = 0; i < rows.size(); i++) {
-            String cell = paragraphs.isEmpty() ? rest : paragraphCell(rows.get(i), paragraphs.get(i), result);
+            String cell = paragraphs.isEmpty() ? rest : ParagraphCell.of(rows.get(i), paragraphs.get(i), result);
             String line = omits(result) ? "" : into.line(rows.get(i), cell, results, where);
             out.append(file.isEmpty() ? order.add(rows.get(i), line) : line);
         }
@@ -280,23 +279,5 @@ public final class CleanedRecords {
     private static byte[] originalRows(CleanedTable into, String head, List<TableRow> rows, String where) {
         return ((head.isEmpty() ? "" : into.plainHeader()) + into.plainLines(rows, where))
                 .getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Returns the text cell of a row that holds one paragraph, or null if it is unchanged. A blank row has the index -1. */
-    static @Nullable String paragraphCell(TableRow row, int paragraph, CleanedArticle result) {
-        if (paragraph < 0) {
-            return null;
-        }
-        if (result.isRemoved(paragraph)) {
-            return "";
-        }
-        String whole = result.original().text(paragraph);
-        String rest = result.text(paragraph);
-        if (rest.equals(whole)) {
-            return null;
-        }
-        // The whitespace around the paragraph stays. A cell with markup is replaced by its text.
-        String cell = row.cell(row.header().text());
-        return ParagraphSplitter.trim(cell).equals(whole) ? cell.replace(whole, rest) : rest;
     }
 }

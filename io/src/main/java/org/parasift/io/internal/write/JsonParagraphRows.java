@@ -34,7 +34,7 @@ final class JsonParagraphRows {
         return IntStream.range(0, rows.size())
                 .mapToObj(i -> line(
                         rows.get(i).json().orElseThrow(),
-                        Optional.ofNullable(CleanedRecords.paragraphCell(
+                        Optional.ofNullable(ParagraphCell.of(
                                 rows.get(i), text.origin().paragraphs().get(i), result)),
                         ours))
                 .toList();
