@@ -213,7 +213,7 @@ public final class PredictCommand extends BaseCommand {
     private void note(Document.Text text) {
         String file = InputFiles.shown(text.origin().file());
         if (text.article().paragraphs().isEmpty()) {
-            notices.add("a blank text, so the label is empty", file + " (id " + text.id() + ")");
+            notices.add("a blank text, so there is nothing to classify", file + " (id " + text.id() + ")");
         } else if (text.origin().paragraphs().isEmpty()) {
             Format format = text.origin().format();
             if (format != Format.TEXT && format != Format.LINES) {
@@ -236,15 +236,19 @@ public final class PredictCommand extends BaseCommand {
         if (!(document instanceof Document.Text text)) {
             return () -> rows.of(RowInContext.ownRow((Document.Failed) document));
         }
-        boolean unlabelled = text.article().paragraphs().isEmpty();
-        PredictedRows.Result result = unlabelled
-                ? PredictedRows.Result.NONE
-                : predictor.predict(LabelledLines.withoutLabels(text), inContext);
+        PredictedRows.Result result = result(text, predictor);
         Document.Text row = RowInContext.of(text).map(RowInContext::row).orElse(text);
         if (rows.isTable()) {
             return () -> rows.of(row, result);
         }
         String line = rows.of(row, result);
         return () -> line;
+    }
+
+    private PredictedRows.Result result(Document.Text text, TextPredictor predictor) {
+        if (text.article().paragraphs().isEmpty()) {
+            return allProbabilities ? predictor.ofBlank(text) : PredictedRows.Result.NONE;
+        }
+        return predictor.predict(LabelledLines.withoutLabels(text), inContext);
     }
 }

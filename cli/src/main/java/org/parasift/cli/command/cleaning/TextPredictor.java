@@ -8,6 +8,7 @@ import org.parasift.classify.Link;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Session;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
@@ -60,7 +61,12 @@ sealed interface TextPredictor {
     /** Predicts the labels of a record that was read as one paragraph, or that is blank. */
     PredictedRows.Result predict(Document.Text text);
 
-    /** Does the same, but classifies a row that was read in its context together with its article. */
+    /** Returns the result for a blank text if all probabilities are wanted. */
+    default PredictedRows.Result ofBlank(Document.Text text) {
+        return predict(text);
+    }
+
+    /** Does the same as {@link #predict(Document.Text)}, but classifies a row that was read in its context together with its article. */
     default PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
         return predict(text);
     }
@@ -114,6 +120,19 @@ sealed interface TextPredictor {
             return RowInContext.of(text)
                     .map(row -> result(articles.of(row, classifier)))
                     .orElseGet(() -> predict(text));
+        }
+
+        /** A saved model keeps its predictions, and before 2.0.0 they included the prior for a blank text. */
+        @Override
+        public PredictedRows.Result ofBlank(Document.Text text) {
+            if (findsBoilerplate()
+                    || !manifest().getOrDefault("version.parasift", "").matches("[01]\\..*")) {
+                return PredictedRows.Result.NONE;
+            }
+            Session session = classifier.session();
+            session.open("");
+            String label = labels().get(session.classify(0));
+            return new PredictedRows.Result(List.of(label), name -> session.probability(labels().indexOf(name)));
         }
 
         private static PredictedRows.Result result(Verdict verdict) {

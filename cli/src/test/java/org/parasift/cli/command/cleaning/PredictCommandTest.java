@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.Run;
@@ -68,7 +70,7 @@ class PredictCommandTest {
                 2,the minister signed a treaty,"a,b",world,0\\.\\d{6}
                 3,,blank,,
                 """);
-        assertThat(run.err()).contains("standard input (id 3): a blank text, so the label is empty");
+        assertThat(run.err()).contains("standard input (id 3): a blank text, so there is nothing to classify");
     }
 
     @ParameterizedTest
@@ -88,7 +90,18 @@ class PredictCommandTest {
         Run run = predict("{\"text\": \"\"}\n", "--from=jsonl", "--to=jsonl", "--all-probabilities");
         assertThat(new ObjectMapper().readTree(run.out()).at("/parasift/label").isNull())
                 .isTrue();
-        assertThat(run.err()).contains("a blank text, so the label is empty");
+        assertThat(run.err()).contains("a blank text, so there is nothing to classify");
+    }
+
+    @Test
+    void aModelOfAnEarlierReleaseKeepsItsPriorForABlankText() throws IOException {
+        Path earlier = root.resolve("earlier.psm");
+        ModelFile.write(ModelFile.read(model).withManifest(Map.of("version.parasift", "1.0.0")), earlier);
+        Run run = Run.in(root, "{\"text\": \"\"}\n", "predict", "-", "-m", earlier, "--all-probabilities");
+        JsonNode result = new ObjectMapper().readTree(run.out()).path("parasift");
+        Verdict prior = ParagraphClassifier.load(earlier).classifyText("zzqx");
+        assertThat(result.path("label").asText()).isEqualTo(prior.label());
+        assertThat(result.at("/probabilities/world").asDouble()).isCloseTo(prior.probability("world"), within(1e-9));
     }
 
     @Test
