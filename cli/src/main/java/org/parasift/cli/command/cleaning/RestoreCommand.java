@@ -83,7 +83,9 @@ public final class RestoreCommand extends BaseCommand {
             if (folder != null) {
                 toFolder(restorer, folder);
             } else if (fromFolder) {
-                output.write(console, out -> restorer.fromFolder((name, text) -> out.write(text)));
+                output.write(
+                        console,
+                        out -> restorer.fromFolder(false, (name, text) -> out.write(text), RestoreCommand::stop));
             } else {
                 try (BufferedReader kept = open(cleaned)) {
                     output.write(console, out -> restorer.fromFile(kept, (name, text) -> out.write(text)));
@@ -93,7 +95,10 @@ public final class RestoreCommand extends BaseCommand {
         }
     }
 
-    /** Restores every file before it writes any, so that a file that does not match the log leaves the folder unchanged. */
+    /**
+     * Restores every file before it writes any. In place, a file that does not match the log leaves the folder unchanged. Another
+     * folder gets the files that match.
+     */
     @SuppressWarnings("try") // the output folder is opened for its lock
     private void toFolder(Restorer restorer, Path path) throws IOException {
         boolean inPlace = OverwriteGuard.same(path, Path.of(cleaned));
@@ -112,17 +117,18 @@ public final class RestoreCommand extends BaseCommand {
                 console.complain(path + ": cancelled an interrupted run, which had replaced only some of the files");
             }
             StagedFiles staged = StagedFiles.open(path, command, false);
-            InputPermissions readers = inPlace ? InputPermissions.EVERYONE : console.readers();
             ResultMarks results = new ResultMarks(path);
+            Restorer.Sink sink = (name, original) -> {
+                Path file = path.resolve(name);
+                if (!inPlace && !results.mayWrite(name, original)) {
+                    throw new IOException(file + ": --out-dir would overwrite " + ResultMarks.FOREIGN);
+                }
+                boolean keepsPermissions = inPlace && Files.exists(file);
+                stage(staged, file, name, original, keepsPermissions ? InputPermissions.EVERYONE : console.readers());
+            };
             ReplacementPlan plan;
             try {
-                restorer.fromFolder(inPlace, (name, original) -> {
-                    if (!inPlace && !results.mayWrite(name, original)) {
-                        throw new IOException(
-                                path.resolve(name) + ": --out-dir would overwrite " + ResultMarks.FOREIGN);
-                    }
-                    stage(staged, path.resolve(name), name, original, readers);
-                });
+                restorer.fromFolder(inPlace, sink, inPlace ? RestoreCommand::stop : this::leaveOut);
                 plan = staged.prepare();
             } catch (IOException | RuntimeException e) {
                 staged.discard();
@@ -141,6 +147,16 @@ public final class RestoreCommand extends BaseCommand {
         if (!staged.add(name, original, readers)) {
             throw new IOException(file + ": the log has two different originals for this file");
         }
+    }
+
+    private static void stop(String mismatch) throws IOException {
+        throw new IOException(mismatch + "; --out-dir with another folder restores the rest");
+    }
+
+    private void leaveOut(String mismatch) {
+        console.counts().fail("missing, unreadable or changed", 1);
+        console.complain("not restored: " + mismatch);
+        exitCode = ExitCode.BAD_INPUT;
     }
 
     private void lost(String reason) {

@@ -63,13 +63,18 @@ public final class Restorer {
         void write(String name, byte[] original) throws IOException;
     }
 
-    /** Restores the files of a cleaned folder. A text file that is already in its original state is passed on as it is. */
-    public void fromFolder(Sink sink) throws IOException {
-        fromFolder(false, sink);
+    /** Receives the name and cause for each file of a folder that is missing, unreadable or changed. Throwing ends the run. */
+    public interface Mismatches {
+        void report(String message) throws IOException;
     }
 
-    /** Like {@link #fromFolder(Sink)}. If the sink replaces the cleaned files, those of omitted articles are checked too. */
-    public void fromFolder(boolean inPlace, Sink sink) throws IOException {
+    /**
+     * Restores the files of a cleaned folder. A text file that is already in its original state is passed on as it is, and a file
+     * whose result was empty may be missing.
+     *
+     * @param inPlace whether the sink replaces the cleaned files, so that those of omitted articles are checked too
+     */
+    public void fromFolder(boolean inPlace, Sink sink, Mismatches mismatches) throws IOException {
         for (JsonNode record = next(); record != null; record = next()) {
             boolean untouched = inPlace && !record.path("replaced").asText().isEmpty() && isFailure(record);
             if (untouched || isLost(record)) {
@@ -78,13 +83,16 @@ public final class Restorer {
             String name = fileName(record);
             Path file = Path.of(cleaned).resolve(name);
             boolean unread = record.has("omitted") && !(inPlace && Files.isRegularFile(file));
+            boolean emptyAndDeleted = !isJson(record) && length(record) == 0 && Files.notExists(file);
             byte[] original;
             try {
-                original = ofFile(record, unread ? new byte[0] : Files.readAllBytes(file));
+                original = ofFile(record, unread || emptyAndDeleted ? new byte[0] : Files.readAllBytes(file));
             } catch (MalformedDataException e) {
-                throw mismatch(name + " does not match: " + e.getMessage());
+                mismatches.report(file + " does not match " + logName + ":" + number + ": " + e.getMessage());
+                continue;
             } catch (IOException e) {
-                throw new IOException(IoMessages.of(file.toString(), e), e);
+                mismatches.report(IoMessages.of(file.toString(), e));
+                continue;
             }
             sink.write(name, original);
         }
@@ -168,9 +176,7 @@ public final class Restorer {
     private byte[] ofCleaned(JsonNode record, String kept) {
         // A copy of the original would silently undo any edit, so the length is compared where the log has it.
         if (record.has("source") && !isJson(record)) {
-            OriginalText.requireLength(
-                    kept,
-                    record.path(record.has("written") ? "written" : "kept").asInt());
+            OriginalText.requireLength(kept, length(record));
         }
         return original(record, kept);
     }
@@ -212,11 +218,10 @@ public final class Restorer {
     /** Reads a record's rows, or its text as it was before {@link JoinedTexts} changed it. */
     private static String text(JsonNode record, BufferedReader kept) throws IOException {
         String mark = record.path("unmarked").asBoolean() ? "\uFEFF" : "";
-        int length = record.path(record.has("written") ? "written" : "kept").asInt();
         if (chars(kept, record.path("gap").asInt()).chars().anyMatch(c -> c != '\n')) {
             throw new MalformedDataException(0, CHANGED);
         }
-        return mark + chars(kept, length - mark.length());
+        return mark + chars(kept, length(record) - mark.length());
     }
 
     /** Reads a record's JSON objects, each with a line feed. */
@@ -276,6 +281,11 @@ public final class Restorer {
         } catch (IllegalArgumentException e) {
             throw mismatch("the encoding " + MalformedDataException.quote(name));
         }
+    }
+
+    /** Returns the number of chars that clean wrote for a record of text or table output. */
+    private static int length(JsonNode record) {
+        return record.path(record.has("written") ? "written" : "kept").asInt();
     }
 
     private static boolean isJson(JsonNode record) {
