@@ -12,7 +12,7 @@ import org.parasift.classify.internal.file.DirectOutput;
 
 /**
  * Wraps standard output or standard error. On a terminal, control characters other than colour codes are shown as symbols
- * ({@code ␛}), so that input text cannot retitle or clear it or hide output. A closed pipe gives the same error in every locale.
+ * ({@code ⎋}), so that input text cannot retitle or clear it or hide output. A closed pipe gives the same error in every locale.
  */
 final class StandardStream extends DirectOutput {
     private static final int ESCAPE = 0x1B;
@@ -60,13 +60,21 @@ final class StandardStream extends DirectOutput {
                 shown.writeBytes("\uFFFD".getBytes(StandardCharsets.UTF_8));
                 i++;
             } else if (c == DELETE || (c < ' ' && !isLayout(c, next, returns))) {
-                char picture = c == DELETE ? '\u2421' : (char) ('\u2400' + c);
-                shown.writeBytes(String.valueOf(picture).getBytes(StandardCharsets.UTF_8));
+                shown.writeBytes(String.valueOf(symbol(c)).getBytes(StandardCharsets.UTF_8));
             } else {
                 shown.write(c);
             }
         }
         return shown.toByteArray();
+    }
+
+    /** The usual symbol for escape ends in the byte 0x9B, which starts a control sequence on a terminal without UTF-8. */
+    private static char symbol(int control) {
+        return switch (control) {
+            case ESCAPE -> '\u238B';
+            case DELETE -> '\u2421';
+            default -> (char) ('\u2400' + control);
+        };
     }
 
     private static boolean isLayout(int c, int next, boolean returns) {

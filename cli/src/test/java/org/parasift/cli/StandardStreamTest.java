@@ -19,10 +19,10 @@ class StandardStreamTest {
             ignoreLeadingAndTrailingWhitespace = false,
             delimiter = '>',
             value = {
-                "grain ^[]0;owned^G ships>grain ␛]0;owned␇ ships",
-                "^[[2Jcleared>␛[2Jcleared",
+                "grain ^[]0;owned^G ships>grain ⎋]0;owned␇ ships",
+                "^[[2Jcleared>⎋[2Jcleared",
                 "^[[32mKEEP^[[0m>^[[32mKEEP^[[0m",
-                "^[[8mhidden>␛[8mhidden",
+                "^[[8mhidden>⎋[8mhidden",
                 "^[[1;31mred>^[[1;31mred",
                 "two^M^Jlines>two^M^Jlines",
                 "hides^Mwhat stood here>hides␍what stood here",

@@ -30,7 +30,7 @@ class TerminalIT {
         String clean = "cat in.txt | \"$JAVA\" -jar \"$JAR\" clean - --keep treaty --any-topic";
 
         assertThat(onTerminal(clean + "; " + clean + " >out.txt"))
-                .contains("Monday.␛[2J")
+                .contains("Monday.⎋[2J")
                 .doesNotContain(CLEAR_SCREEN);
         assertThat(folder.resolve("out.txt")).content(UTF_8).isEqualTo(text);
     }
