@@ -3,12 +3,17 @@ package org.parasift.train;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.settings.DropLabelRequirement;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.run.Route;
@@ -20,6 +25,8 @@ import org.parasift.train.tribuo.CorpusDataSource;
 
 /** Runs each {@link Route}, by passing the options to the class that implements it. */
 record Routes(Corpus corpus, TrainingOptions options) {
+    private static final int MAX_CHECKED_ROWS = 2000;
+
     static RunDetails multiLabel(MultiLabelCorpus corpus, TrainingOptions options) {
         MultiLabelRun.Trained run =
                 MultiLabelRun.train(corpus, Candidates.of(corpus, options), options.seed, options.progress);
@@ -61,7 +68,23 @@ record Routes(Corpus corpus, TrainingOptions options) {
         return new RunDetails.FromScratch(
                 TrainRun.outcome(corpus, best, choice, trained),
                 choice,
-                TrainRun.onUnseenSites(corpus, best, labelOptions()));
+                TrainRun.onUnseenSites(corpus, best, labelOptions()),
+                options.anyway ? Optional.empty() : reversedLabels());
+    }
+
+    /** Only the labels on-topic and spam have a meaning that the built-in model can check. */
+    private Optional<String> reversedLabels() {
+        if (!corpus.labels().equals(CleaningLabels.STANDARD.sorted())) {
+            return Optional.empty();
+        }
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        List<Example> rows = corpus.counted();
+        int step = 1 + rows.size() / MAX_CHECKED_ROWS;
+        List<Example> sample = IntStream.iterate(0, i -> i < rows.size(), i -> i + step)
+                .mapToObj(rows::get)
+                .toList();
+        return new Objections("built-in", CleaningLabels.STANDARD, SamplingUnits.of(corpus), options.seed)
+                .reversedLabels(Fold.of(builtIn, corpus.labels(), sample).predictions());
     }
 
     private RunDetails tribuo() {

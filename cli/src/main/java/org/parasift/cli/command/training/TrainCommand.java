@@ -377,12 +377,13 @@ public final class TrainCommand extends BaseCommand {
             bar.restart(); // the time of encoding says nothing about the time that is left
             result = training.runDespiteObjection();
         }
-        if (!anyway
-                && result.details() instanceof RunDetails.FineTuning run
-                && run.objection().isPresent()) {
-            String summary = TrainingText.unsaved(run, from);
-            console.describe(Headline.withMethod(summary, result.reason()), !toFile || report.instead());
-            console.complain(corpus.file() + ": " + run.objection().get() + " (--anyway writes the model)");
+        Optional<String> objection = result.details().objection();
+        if (!anyway && objection.isPresent()) {
+            if (result.details() instanceof RunDetails.FineTuning run) {
+                String summary = TrainingText.unsaved(run, from);
+                console.describe(Headline.withMethod(summary, result.reason()), !toFile || report.instead());
+            }
+            console.complain(corpus.file() + ": " + objection.get() + " (--anyway writes the model)");
             exitCode = ExitCode.BAD_INPUT;
             return;
         }

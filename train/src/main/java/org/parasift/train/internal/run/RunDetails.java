@@ -23,8 +23,13 @@ public sealed interface RunDetails {
      *
      * @param choice the compared settings, if there were several
      * @param unseenSites the scores on additional folds by site
+     * @param objection why the model should not be saved
      */
-    record FromScratch(Outcome.SingleLabel outcome, Optional<Choice> choice, Optional<Scores> unseenSites)
+    record FromScratch(
+            Outcome.SingleLabel outcome,
+            Optional<Choice> choice,
+            Optional<Scores> unseenSites,
+            Optional<String> objection)
             implements RunDetails {}
 
     /**
