@@ -77,6 +77,13 @@ class DefaultFormatTest {
     }
 
     @Test
+    void aTableThatIsNamedLikeATextIsAnnounced() throws IOException {
+        Path misnamed = Files.writeString(root.resolve("table.txt"), CSV);
+        assertThat(Run.in(root, "", "clean", misnamed).err()).contains("table.txt is a table, and so is the output");
+        assertThat(Run.in(root, "", "clean", table).err()).doesNotContain("--to text");
+    }
+
+    @Test
     void aFolderOfJsonFilesGivesJsonLines() throws IOException {
         Path folder = Files.createDirectory(root.resolve("news"));
         Files.writeString(folder.resolve("a.json"), OBJECT);

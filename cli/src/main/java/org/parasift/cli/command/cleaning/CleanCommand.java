@@ -187,7 +187,7 @@ public final class CleanCommand extends ArticleCommand {
         if (named.isPresent()) {
             to = named.get();
         } else if (folder == null) {
-            to = DefaultFormat.ofClean(spec, input.ownFormats(console));
+            to = DefaultFormat.ofClean(spec, console, input.ownFormats(console));
         }
         check(!results || to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
         check(!"-".equals(rejectsName), "--rejects requires a file or folder");

@@ -1,7 +1,10 @@
 package org.parasift.cli.command.cleaning;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.parasift.cli.output.Console;
+import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.write.PredictedRows;
@@ -16,7 +19,7 @@ final class DefaultFormat {
     private DefaultFormat() {}
 
     /** Returns the format for {@code clean}. Throws if the inputs mix text, tables and JSON. */
-    static OutputFormat ofClean(CommandSpec command, Map<OutputFormat, String> inputs) {
+    static OutputFormat ofClean(CommandSpec command, Console console, Map<OutputFormat, String> inputs) {
         if (isMixed(inputs)) {
             String examples = inputs.entrySet().stream()
                     .map(input -> InputFiles.shown(input.getValue()) + " is " + kind(input.getKey()))
@@ -26,7 +29,12 @@ final class DefaultFormat {
                     "the inputs have different formats: " + examples
                             + " (use --to jsonl to keep all fields, or --to text for the text alone)");
         }
-        return first(inputs);
+        OutputFormat format = first(inputs);
+        String input = inputs.getOrDefault(format, "");
+        if (format != OutputFormat.TEXT && Format.of(input).equals(Optional.of(Format.TEXT))) {
+            console.complain(input + " is " + kind(format) + ", and so is the output (for plain text, use --to text)");
+        }
+        return format;
     }
 
     /** Returns the format for {@code predict}, whose CSV output holds the fields of any input. */
