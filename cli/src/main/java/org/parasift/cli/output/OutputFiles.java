@@ -304,6 +304,16 @@ public final class OutputFiles implements AutoCloseable {
         }
     }
 
+    /** Abandons a run without any result, and throws, if it would replace a file that has content. */
+    public void keepExisting() throws IOException {
+        for (Path path : paths) {
+            if (!AtomicFile.isDevice(path) && Files.isRegularFile(path) && Files.size(path) > 0) {
+                discard();
+                throw new IOException(path + " was left unchanged, because every record failed");
+            }
+        }
+    }
+
     /** Deletes the unfinished files and their checkpoint. */
     public synchronized void discard() throws IOException {
         finished = true;

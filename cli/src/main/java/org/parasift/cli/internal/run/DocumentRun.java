@@ -142,7 +142,11 @@ public final class DocumentRun {
             console.tell(reader.notices(), reader.replaced());
             RescueOptions.tellUnmatched(rescue, console, rescued);
         }
-        return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
+        boolean hasFailed = failed > 0 && !input.lenient();
+        if (hasFailed && failed == records && files != null) {
+            files.keepExisting();
+        }
+        return hasFailed ? ExitCode.BAD_INPUT : ExitCode.DONE;
     }
 
     public long records() {
