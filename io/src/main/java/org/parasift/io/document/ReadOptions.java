@@ -50,6 +50,7 @@ public final class ReadOptions implements Serializable {
         private boolean blankLines;
         private boolean blankRows;
         private boolean rowsInContext;
+        private boolean keepsAmbiguousRows;
         private boolean markdown;
         private long firstLine = 1;
         private String[] outputs = {};
@@ -373,6 +374,18 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.outputs = outputs.toArray(new String[0]));
     }
 
+    /**
+     * Lets a command that needs no context read ambiguous rows as separate texts. Not public API.
+     *
+     * @param keeps true to enable it
+     * @return the new options
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    public ReadOptions withAmbiguousRows(boolean keeps) {
+        return with(copy -> copy.keepsAmbiguousRows = keeps);
+    }
+
     /** {@return whether HTML keeps its structure, so that its cleaned text is written as Markdown} */
     public boolean markdown() {
         return values.markdown;
@@ -417,7 +430,8 @@ public final class ReadOptions implements Serializable {
                 HtmlText::ofValue,
                 apart,
                 columns(),
-                firstLine());
+                firstLine(),
+                !values.keepsAmbiguousRows);
     }
 
     private ReadOptions with(Consumer<Values> change) {

@@ -48,12 +48,13 @@ final class ArticleFields {
     /** From this fraction, hundreds of rows share a value, which is then their site or source. */
     private static final double TOO_MANY_REPEATS = 0.995;
 
-    private static final Pattern TITLE = Pattern.compile("title|headline");
+    private static final Pattern TITLE = Pattern.compile(".*(?:title|headline)");
 
     private static final Pattern LINK = Pattern.compile(".*(?:url|link|uri|title|headline)");
 
     /** Column names that refer to one article. Whole articles can share the others, such as a title or a {@code story_id}. */
-    private static final Pattern ARTICLE_NAME = Pattern.compile("(?:article|doc)(?!.*url).*");
+    private static final Pattern ARTICLE_NAME =
+            Pattern.compile("(?:article|doc)(?!.*(?:url|link|uri|title|headline)).*");
 
     private enum State {
         /** No record has been usable so far. */
@@ -72,8 +73,8 @@ final class ArticleFields {
     private final FieldNames fields;
     private final Notices notices;
     private final Map<Field, String> names = new EnumMap<>(Field.class);
-    private final RepeatedNames articles = new RepeatedNames();
-    private final RepeatedNames ids = new RepeatedNames();
+    private final RepeatedNames articles;
+    private final RepeatedNames ids;
     private State state = State.UNKNOWN;
 
     /** Whether there is a number that may as well be a rank or row number, as {@code position} often is. */
@@ -88,6 +89,9 @@ final class ArticleFields {
         this.options = options;
         this.fields = options.fields();
         this.notices = notices;
+        // Labelled near-copies must not end up in different folds unnoticed.
+        this.articles = new RepeatedNames(!isLabelled());
+        this.ids = new RepeatedNames(!isLabelled());
     }
 
     /**
@@ -213,11 +217,12 @@ final class ArticleFields {
 
     /** Returns the field by which the records so far may or may not be paragraphs, if any. */
     private Optional<Field> ambiguousField() {
-        // Long lines with one article's name may be its sections, or its versions. Texts of several lines have their
-        // own
-        // context, so for them only the folds are at stake.
-        boolean mayBeSections =
-                namesOneArticle() && !articles.hasOnlyCategories() && (isLabelled() || hasMostly(singleLines));
+        if (!options.refusesAmbiguous()) {
+            return Optional.empty();
+        }
+        // Long lines with one article's name may be its sections, or its versions. Texts of several lines
+        // have their own context, so for them only the folds are at stake.
+        boolean mayBeSections = namesOneArticle() && (isLabelled() || hasMostly(singleLines));
         boolean mayBeParts = hasMostly(shortLines) || mayBeSections;
         if (resemblesParagraphs() || (mayBeParts && mostlyRecur(articles) && !isPlaceholderTitle())) {
             return Optional.of(Field.ARTICLE);
@@ -227,7 +232,8 @@ final class ArticleFields {
 
     private boolean mostlyRecur(RepeatedNames values) {
         double least = mayBeRank() ? REPEATS_BEYOND_RANKS : MOSTLY_REPEATS;
-        return values.fraction() >= least && values.fraction() < TOO_MANY_REPEATS && values.repeats() > 1;
+        boolean recur = values.fraction() >= least && values.fraction() < TOO_MANY_REPEATS && values.repeats() > 1;
+        return recur && !values.hasOnlyCategories();
     }
 
     /** Search results and front pages list an article at several positions. */

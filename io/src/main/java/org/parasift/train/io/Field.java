@@ -24,8 +24,10 @@ public enum Field {
             "article",
             "--article-column",
             numbered(
-                    "article document doc story news post page text file",
-                    "url link permalink uri title headline file filename path doc document story")),
+                            "article document doc story news post page text file",
+                            "url link permalink uri title headline file filename path doc document story")
+                    + " "
+                    + combined("article document doc story news post page", "link permalink uri title headline")),
     /** The number of a paragraph in its article. */
     PARAGRAPH(
             "paragraph",
@@ -59,10 +61,14 @@ public enum Field {
 
     /** Combines each noun with common suffixes for a number or key, then appends the other names. */
     private static String numbered(String nouns, String others) {
-        String[] suffixes = "id number no nr num index idx position pos order key uuid guid name url".split(" ", -1);
+        return combined(nouns, "id number no nr num index idx position pos order key uuid guid name url") + " "
+                + others;
+    }
+
+    private static String combined(String nouns, String suffixes) {
         return Stream.of(nouns.split(" ", -1))
-                .flatMap(noun -> Stream.of(suffixes).map(noun::concat))
-                .collect(Collectors.joining(" ", "", " " + others));
+                .flatMap(noun -> Stream.of(suffixes.split(" ", -1)).map(noun::concat))
+                .collect(Collectors.joining(" "));
     }
 
     /** {@return the default column name} */

@@ -340,12 +340,24 @@ final class JsonFields {
             add(TextLocation.at(root, location.path().subList(0, location.path().size() - 1)), values);
         }
         add(root, values);
+        addArticleId(root, values);
         String label = names.name(Field.LABEL);
         if (!values.containsKey(Field.LABEL) && label.contains(".")) {
             JsonNode nested = TextLocation.at(root, List.of(label.split("\\.", -1)));
             add(JsonNodeFactory.instance.objectNode().set(label, nested), values);
         }
         return values;
+    }
+
+    /** Reads {@code "article": {"id": …}}, unless that object holds the text and so is the record itself. */
+    private void addArticleId(JsonNode root, Map<Field, String> values) {
+        String name = names.name(Field.ARTICLE);
+        if (names.isWanted(Field.ARTICLE) && !location.path().contains(name)) {
+            value(Field.ARTICLE, root.path(name).path(Field.ID.usual())).ifPresent(id -> {
+                values.put(Field.ARTICLE, id);
+                otherNames.put(Field.ARTICLE, name);
+            });
+        }
     }
 
     /** Returns the field names that the last object used. */

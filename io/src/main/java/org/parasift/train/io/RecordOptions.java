@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
  * @param apart whether records stay separate even if they name their article
  * @param columns whether table rows keep all their columns, as a JSON object
  * @param firstLine the number of the first line, which is greater than 1 for part of a file
+ * @param refusesAmbiguous whether records that may or may not be paragraphs are refused, instead of staying separate
  */
 public record RecordOptions(
         String name,
@@ -26,14 +27,30 @@ public record RecordOptions(
         UnaryOperator<String> markup,
         boolean apart,
         boolean columns,
-        long firstLine) {
+        long firstLine,
+        boolean refusesAmbiguous) {
+    /** Creates options that refuse ambiguous records. */
+    public RecordOptions(
+            String name,
+            FieldNames fields,
+            Optional<Charset> encoding,
+            boolean lenient,
+            long largest,
+            UnaryOperator<String> markup,
+            boolean apart,
+            boolean columns,
+            long firstLine) {
+        this(name, fields, encoding, lenient, largest, markup, apart, columns, firstLine, true);
+    }
+
     /** Creates options for a whole file that join paragraphs and do not convert HTML. */
     public RecordOptions(String name, FieldNames fields, Optional<Charset> encoding, boolean lenient, long largest) {
         this(name, fields, encoding, lenient, largest, UnaryOperator.identity(), false, false, 1);
     }
 
     RecordOptions withName(String newName) {
-        return new RecordOptions(newName, fields, encoding, lenient, largest, markup, apart, columns, firstLine);
+        return new RecordOptions(
+                newName, fields, encoding, lenient, largest, markup, apart, columns, firstLine, refusesAmbiguous);
     }
 
     /** Locates a line for messages. */

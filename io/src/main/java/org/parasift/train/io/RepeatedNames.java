@@ -1,13 +1,34 @@
 package org.parasift.train.io;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Counts how often the values of one field recur with different texts, as the name of an article does. Not thread-safe. */
 final class RepeatedNames {
+    /** A letter of a script that puts spaces between words. */
+    private static final String LETTER = "[\\p{L}&&[^\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsThai}]]";
+
     /** Matches {@code sport} and {@code Wall Street}, but neither {@code a}, {@code doc7} nor a headline. */
-    private static final Pattern CATEGORY = Pattern.compile("\\p{L}{3,}(?:[ /&]+\\p{L}+)?");
+    private static final Pattern CATEGORY = Pattern.compile(LETTER + "{3,}(?:[ /&]+" + LETTER + "+)?|\\p{IsHan}{2,4}");
+
+    /** Matches a blank, and what R, pandas, databases and spreadsheets write for a missing value. */
+    private static final Pattern MISSING = Pattern.compile("(?i)|na|<na>|#?n/a|nan|null|none|\\\\N|-");
+
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+
+    /** Shorter texts can be alike without being copies, as the lines of a list are. */
+    private static final int SHORTEST_NEAR_COPY = 80;
+
+    /** The fraction of a text that a near-copy leaves unchanged. */
+    private static final double UNCHANGED = 0.8;
+
+    private final boolean mergesNearCopies;
+
+    /** The last text of each name, if near-copies are merged. */
+    private final Map<Long, String> lastTexts = new HashMap<>();
 
     private final Set<Long> names = new HashSet<>();
 
@@ -27,16 +48,23 @@ final class RepeatedNames {
     private String example = "";
     private long line;
 
+    /** Merging counts a text and its near-copies once. It holds a text per name, so it suits only a bounded sample. */
+    RepeatedNames(boolean mergesNearCopies) {
+        this.mergesNearCopies = mergesNearCopies;
+    }
+
     /** Counts a record that has a text, by the value that it has in the field. */
     void add(String name, DataRecord record) {
-        if (name.isBlank()) {
+        if (MISSING.matcher(name.strip()).matches()) {
             beginsUnnamed |= rows == 0;
             unnamed++;
             return;
         }
         rows++;
         long key = hash(name);
-        boolean isNewText = texts.add(key + record.text(Field.TEXT).hashCode());
+        String text = record.text(Field.TEXT);
+        String last = mergesNearCopies ? lastTexts.put(key, text) : null;
+        boolean isNewText = (last == null || !areNearCopies(last, text)) && texts.add(key + text.hashCode());
         if (names.add(key)) {
             hasOnlyCategories = hasOnlyCategories && CATEGORY.matcher(name).matches();
         } else if (isNewText && example.isEmpty()) {
@@ -51,6 +79,23 @@ final class RepeatedNames {
                 consecutive += (numbers.contains(place - 1) ? 1 : 0) + (numbers.contains(place + 1) ? 1 : 0);
             }
         }
+    }
+
+    /** Returns whether two texts differ only in their numbers and in one short passage, as two fetches of a page do. */
+    private static boolean areNearCopies(String one, String other) {
+        String first = DIGITS.matcher(one).replaceAll("0");
+        String second = DIGITS.matcher(other).replaceAll("0");
+        int shorter = Math.min(first.length(), second.length());
+        int start = 0;
+        while (start < shorter && first.charAt(start) == second.charAt(start)) {
+            start++;
+        }
+        int end = 0;
+        while (start + end < shorter
+                && first.charAt(first.length() - 1 - end) == second.charAt(second.length() - 1 - end)) {
+            end++;
+        }
+        return start + end >= Math.max(SHORTEST_NEAR_COPY, UNCHANGED * Math.max(first.length(), second.length()));
     }
 
     /** Returns a 64-bit FNV-1a hash, because the 32 bits of a string collide in a large table. */

@@ -13,6 +13,7 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which records are paragraphs of one article, under whatever names a file has article and paragraph. */
 class ArticleFieldsTest {
@@ -43,6 +44,13 @@ class ArticleFieldsTest {
                 "url,position,text/u,1,x/u,2,y/v,1,z => u[x y] v[z]",
                 "url,position,text/u,1,x/v,2,y/u,7,z => x y z",
                 "title,text/t,x/t,x/t,x => x x x",
+                "title,text/Great,x/Bad,y/Great,z/Bad,w/Great,v => x y z w v",
+                "url,text/NA,x/NA,y/NA,z/u1,w => x y z w",
+                "id,text/-,x/-,y/-,z => x y z",
+                "doc_id,text/null,x/null,y/None,z/nan,w => x y z w",
+                "article_title,paragraph,text/a,0,x/a,1,y/b,0,z => a[x y] b[z]",
+                "article_link,position,text/u,1,x/u,2,y/v,1,z => u[x y] v[z]",
+                "article_title,doc_id,text/t,7,x/t,7,y/t,8,z => 7[x y] 8[z]",
                 "article,paragraph,text/a,0,x/a,2,y => a!paragraph 2 of article 'a'",
                 "article,paragraph,text/a,1,x/a,1,y => a!paragraph 1 of article 'a' a second time",
                 "article_id,paragraph_id,text/a,0,x/a,1,y/b,2,z/c,0,w => a[x y] b!paragraph 2 of article 'b' c[w]",
@@ -79,13 +87,17 @@ class ArticleFieldsTest {
             value = {
                 "url,text/u,x/u,y/u,z => url",
                 "title,text/s,x/s,y/t,z/t,w => title",
+                "title,text/市议会批准新桥预算,x/市议会批准新桥预算,y/港口重新开放,z/港口重新开放,w => title",
+                "article_title,text/s,x/s,y/t,z/t,w => article_title",
+                "article_link,text/u,x/u,y/u,z => article_link",
+                "doc_id,text/7,x/7,y/NA,z/NA,w => doc_id",
                 "id,paragraph,text/a,0,x/a,1,y/a,2,z => id",
                 "article,text/sport,x/politics,y/sport,z => article",
                 "article,text/a1,x/,y/,v/a2,z/,w/,u => article",
                 "doc_id,text/7,x~/7,y~/7,z~ => doc_id",
             })
     void anAmbiguousTableIsRefusedBeforeItsFirstRow(String table, String column) throws IOException {
-        String rows = table.replace("~", " and so on".repeat(100)) + "/";
+        String rows = table.replaceAll("(.)~", "$1 ".repeat(600)) + "/";
         assertThatThrownBy(reader(rows, "article", "paragraph")::next)
                 .hasMessageContaining("--article-column '" + column + "' to join them, or --article-column \"\"");
         assertThat(joined(rows, "", "paragraph")).doesNotContain("[");
@@ -98,6 +110,18 @@ class ArticleFieldsTest {
         assertThat(joined("doc_id" + rows.replace("news", "7"), "article", "paragraph"))
                 .isEqualTo("x\nx y\ny z\nz");
         assertThat(joined("article" + rows, "article", "paragraph")).isEqualTo("x\nx y\ny z\nz");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"url", "id", "article_id"})
+    void nearCopiesAreNotParagraphs(String column) throws IOException {
+        String story =
+                "The harbour reopened on Monday after divers had cleared the wreck of a trawler from the channel.";
+        String rows = column + ",text/7,5 views. ~ Updated 1 hour ago./7,80 views. ~ Updated 2 hours ago."
+                + "/7,312 views. ~ Updated yesterday.";
+        assertThat(joined(rows.replace("~", story), "article", "paragraph"))
+                .startsWith("5 views.")
+                .endsWith("Updated yesterday.");
     }
 
     @Test

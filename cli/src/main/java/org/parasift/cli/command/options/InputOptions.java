@@ -54,6 +54,9 @@ public final class InputOptions extends ArticleOptions {
     /** Whether the same holds for a line without text. */
     public boolean blankLines;
 
+    /** Whether rows that may or may not be paragraphs are read as separate texts, because the command needs no context. */
+    public boolean ambiguousRows;
+
     private boolean onePerRecord;
     private boolean inContext;
     private boolean markdown;
@@ -139,6 +142,7 @@ public final class InputOptions extends ArticleOptions {
         ReadOptions options = selected.withLargestRatio(Math.max(1, largestRatio))
                 .withEmptyRows(emptyRows)
                 .withBlankLines(blankLines)
+                .withAmbiguousRows(ambiguousRows)
                 .withMarkdown(markdown)
                 .withOutputs(outputs);
         if (!onePerRecord) {

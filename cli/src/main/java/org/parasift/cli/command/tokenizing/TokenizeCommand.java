@@ -63,6 +63,7 @@ public final class TokenizeCommand extends BaseCommand {
         to = output.format(to, List.of(OutputFormat.values()));
         input.emptyRows = true;
         input.blankLines = true;
+        input.ambiguousRows = true;
         input.selectColumns(spec, console);
         output.write(console, List.of(), resume, () -> "tokenize " + to + " " + input.text(), this::tokenize);
     }

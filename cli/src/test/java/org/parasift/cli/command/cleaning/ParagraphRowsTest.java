@@ -52,6 +52,23 @@ class ParagraphRowsTest {
     }
 
     @Test
+    void anObjectWithAnIdNamesTheArticle() {
+        String rows = ROWS.replaceAll("(\"a[12]\")", "{\"id\":$1}");
+        Run run = Run.in(root, rows, "clean", "-", "--any-topic").succeeded();
+        assertThat(run.out().lines().toList().get(4)).contains("\"id\": \"a2\", \"status\": \"ok\"");
+    }
+
+    @Test
+    void tokensNeedNoDecisionOnAmbiguousRows() {
+        String rows = "url,text\nu1,Well said\nu1,Not at all\nu1,Thanks for this\n";
+        assertThat(Run.in(root, rows, "clean", "-", "--from", "csv").code()).isEqualTo(1);
+        assertThat(Run.in(root, rows, "tokenize", "-", "--from", "csv")
+                        .succeeded()
+                        .out())
+                .isEqualTo("well said\nnot at all\nthanks for this\n");
+    }
+
+    @Test
     void aFileCanBeCleanedInPlace() throws IOException {
         Path in = Files.writeString(root.resolve("in.jsonl"), ROWS);
         Path log = root.resolve("removed.jsonl");

@@ -29,7 +29,8 @@ public final class FieldMarkup implements UnaryOperator<String> {
                 this,
                 options.apart(),
                 options.columns(),
-                options.firstLine());
+                options.firstLine(),
+                options.refusesAmbiguous());
     }
 
     @Override
