@@ -25,9 +25,9 @@ class StreamingIT {
         clean --to jsonl                  | id,text | 1,Talks           | "id": "1"
         classify --from lines --to labels | ''      | Subscribe now     | spam
         clean --to jsonl                  | id\ttext | 1\tTalks         | "id": "1"
-        clean --to jsonl                  | doc_id,position,text | a,1,Talks | "position": "1"
-        predict --to jsonl                | ''      | {"article": "a", "paragraph": 0, "text": "Talks"} | "label"
-        predict --to jsonl -o /dev/stdout | article,paragraph,text | a,0,Talks | "label"
+        clean --to jsonl --article-column= | doc_id,position,text | a,1,Talks | "position": "1"
+        predict --to jsonl                | ''      | {"paragraph": 0, "text": "Talks"} | "label"
+        predict --to jsonl -o /dev/stdout --article-column= | article,paragraph,text | a,0,Talks | "label"
         clean --to jsonl --lenient        | ''      | {"text": "Talks"  | broken JSON
         """)
     void everyRecordIsAnsweredBeforeTheNext(String command, String header, String record, String answer)
@@ -50,7 +50,7 @@ class StreamingIT {
     }
 
     @Test
-    void redirectedStandardInputIsReadLikeAFile(@TempDir Path folder) throws Exception {
+    void standardInputIsReadLikeAFile(@TempDir Path folder) throws Exception {
         Path rows = Files.writeString(
                 folder.resolve("rows.csv"), "article,paragraph,text\na,0,Talks resumed in Geneva.\na,1,They failed.\n");
         Path output = folder.resolve("output");
@@ -62,7 +62,7 @@ class StreamingIT {
         assertThat(process.waitFor()).isZero();
         assertThat(Files.readString(output))
                 .isEqualTo(Run.in(folder, "", "predict", rows).succeeded().out())
-                .isNotEqualTo(Run.in(folder, Files.readString(rows), "predict", "-")
+                .isEqualTo(Run.in(folder, Files.readString(rows), "predict", "-")
                         .succeeded()
                         .out());
     }
