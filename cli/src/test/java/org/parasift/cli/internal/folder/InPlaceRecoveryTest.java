@@ -221,8 +221,8 @@ class InPlaceRecoveryTest {
         Files.writeString(Files.createDirectory(root.resolve("food")).resolve("cake.txt"), RECIPE);
         String command = "clean @/food --out-dir @/food --removed @/log.jsonl";
         run(command);
-        assertThat(run(command).err()).contains("no paragraph", "kept the earlier");
-        assertThat(root.resolve("log-2.jsonl")).content().contains(RECIPE);
+        assertThat(run(command).err()).contains("no paragraph", "log.jsonl was left unchanged");
+        assertThat(root.resolve("log.jsonl")).content().contains(RECIPE);
     }
 
     @Test
