@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.classify.internal.score.TemplateScorer;
-import org.parasift.classify.internal.settings.LabelNames;
-import org.parasift.classify.internal.unit.DecisionCause;
-import org.parasift.classify.internal.unit.ScoredSegment;
-import org.parasift.classify.internal.unit.Unit;
-import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.pipeline.score.TemplateScorer;
+import org.parasift.classify.internal.pipeline.unit.DecisionCause;
+import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
+import org.parasift.classify.internal.pipeline.unit.Unit;
+import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
 import org.parasift.text.Paragraph;
 
 /**

@@ -9,9 +9,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.html.HtmlStrings;
-import org.parasift.classify.internal.settings.DropLabelRequirement;
-import org.parasift.classify.internal.text.ArticleIds;
+import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
+import org.parasift.classify.internal.text.export.ArticleIds;
+import org.parasift.classify.internal.text.html.HtmlStrings;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

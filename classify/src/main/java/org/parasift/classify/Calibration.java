@@ -1,7 +1,7 @@
 package org.parasift.classify;
 
 import java.util.List;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
 
 /**
  * Calibrates probabilities after the link function, so that about 80% of the paragraphs with probability 0.8 have that

@@ -2,8 +2,8 @@ package org.parasift.classify;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.parasift.classify.internal.duplicate.DuplicateIndex;
-import org.parasift.classify.internal.duplicate.MinHash;
+import org.parasift.classify.internal.text.duplicate.DuplicateIndex;
+import org.parasift.classify.internal.text.duplicate.MinHash;
 
 /**
  * Finds the texts that nearly equal an earlier one, as {@code parasift clean --mark-duplicates} does.

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.PhraseRules.Phrase;
-import org.parasift.classify.internal.text.ExportFields;
+import org.parasift.classify.internal.text.export.ExportFields;
 
 /**
  * What an export has about an article besides its text. Only phrase rules read it.

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
-import org.parasift.classify.internal.score.Correction;
-import org.parasift.classify.internal.weights.LinearWeights;
-import org.parasift.classify.internal.weights.WeightChanges;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.WeightChanges;
+import org.parasift.classify.internal.pipeline.score.Correction;
 import org.parasift.features.KeyTable;
 
 /**

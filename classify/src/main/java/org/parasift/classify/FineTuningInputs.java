@@ -1,11 +1,11 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.score.Correction;
-import org.parasift.classify.internal.score.SingleTextScorer;
-import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.score.UnrelatedScorer;
-import org.parasift.classify.internal.unit.UnitScores;
-import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.classify.internal.pipeline.score.Correction;
+import org.parasift.classify.internal.pipeline.score.SingleTextScorer;
+import org.parasift.classify.internal.pipeline.score.TextModelScorer;
+import org.parasift.classify.internal.pipeline.score.UnrelatedScorer;
+import org.parasift.classify.internal.pipeline.unit.UnitScores;
+import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
 import org.parasift.text.Article;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.classify.internal.weights.LabelThresholds;
+import org.parasift.classify.internal.math.weights.LabelThresholds;
 
 /**
  * Holds how a model selects a label, and which labels it removes.

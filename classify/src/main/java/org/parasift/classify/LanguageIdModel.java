@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
-import org.parasift.classify.internal.language.LanguageSection;
-import org.parasift.classify.internal.language.LearnedDetector;
+import org.parasift.classify.internal.parts.language.LanguageSection;
+import org.parasift.classify.internal.parts.language.LearnedDetector;
 
 /**
  * A trained language identifier, which is part of the built-in model. Immutable and thread-safe. To identify a text's

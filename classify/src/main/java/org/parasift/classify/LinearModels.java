@@ -3,8 +3,8 @@ package org.parasift.classify;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import org.parasift.classify.internal.score.LinearScorer;
-import org.parasift.classify.internal.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.pipeline.score.LinearScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 

@@ -1,7 +1,7 @@
 package org.parasift.classify;
 
 import java.util.Arrays;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
 
 /** Converts scores to probabilities. The order of the constants is part of the model format. */
 public enum Link {

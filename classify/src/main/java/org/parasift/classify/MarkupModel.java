@@ -17,10 +17,10 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.legacy.LegacyMarkup;
-import org.parasift.classify.internal.markup.BlockModel;
-import org.parasift.classify.internal.markup.BlockRows;
-import org.parasift.classify.internal.markup.WordingScore;
-import org.parasift.classify.internal.tree.Ensemble;
+import org.parasift.classify.internal.math.tree.Ensemble;
+import org.parasift.classify.internal.parts.markup.BlockModel;
+import org.parasift.classify.internal.parts.markup.BlockRows;
+import org.parasift.classify.internal.parts.markup.WordingScore;
 
 /**
  * Separates the story of a web page from its boilerplate by markup, layout and wording, in any language. Two stages of

@@ -3,9 +3,9 @@ package org.parasift.classify;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import org.parasift.classify.internal.markup.BlockRows;
-import org.parasift.classify.internal.markup.StoryParts;
-import org.parasift.classify.internal.markup.WordingScore;
+import org.parasift.classify.internal.parts.markup.BlockRows;
+import org.parasift.classify.internal.parts.markup.StoryParts;
+import org.parasift.classify.internal.parts.markup.WordingScore;
 
 /** The feature rows of a page's blocks, for training a {@link MarkupModel}. Immutable and thread-safe. */
 public final class MarkupRows {

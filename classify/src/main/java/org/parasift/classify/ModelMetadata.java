@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.internal.format.SelfCheck;
-import org.parasift.classify.internal.settings.LabelNames;
+import org.parasift.classify.internal.parts.settings.LabelNames;
 
 /**
  * Holds the parts of a model that can be set after training.

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.classify.internal.settings.DropLabelRequirement;
-import org.parasift.classify.internal.template.TemplateThresholds;
+import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
+import org.parasift.classify.internal.parts.template.TemplateThresholds;
 
 /**
  * Holds the switches of a model that are not trained. A model file stores them among the entries of its manifest.

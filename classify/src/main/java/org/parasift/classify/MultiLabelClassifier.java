@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import org.parasift.classify.internal.html.HtmlStrings;
-import org.parasift.classify.internal.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.text.html.HtmlStrings;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 
 /** The result of {@link MultiLabelClassifier#predict}. Immutable and thread-safe. */
 public final class MultiLabelPrediction {

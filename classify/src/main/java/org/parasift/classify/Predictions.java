@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.PhraseRules.Phrase;
-import org.parasift.classify.internal.segmenter.SentenceBoundaries;
+import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -1,6 +1,6 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.tree.TreeNodes;
+import org.parasift.classify.internal.math.tree.TreeNodes;
 
 /**
  * Raises a paragraph's score if its neighbours also score highly. Text from an unrelated article often spans several

@@ -2,8 +2,8 @@ package org.parasift.classify;
 
 import java.util.Map;
 import org.parasift.classify.internal.legacy.TreeModels;
-import org.parasift.classify.internal.segmenter.GapModel;
-import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.segmenter.GapModel;
+import org.parasift.classify.internal.parts.segmenter.Segmenter;
 
 /**
  * The part of the built-in model that finds missing and misplaced line breaks, and boilerplate inside a line. Immutable

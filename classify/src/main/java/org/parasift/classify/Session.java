@@ -1,10 +1,10 @@
 package org.parasift.classify;
 
+import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.settings.LabelNames;
-import org.parasift.classify.internal.unit.ArticleSettings;
-import org.parasift.classify.internal.unit.UnitPrediction;
-import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
+import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
+import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.text.Article;
 
 /**

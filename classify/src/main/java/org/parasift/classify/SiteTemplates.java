@@ -3,7 +3,7 @@ package org.parasift.classify;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import org.parasift.classify.internal.template.TemplateIndex;
+import org.parasift.classify.internal.parts.template.TemplateIndex;
 
 /**
  * The lines that recur on some sites, such as sign-offs and subscription prompts. Learn them with {@link TemplateLearner},

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.classify.internal.markup.PageTree;
+import org.parasift.classify.internal.parts.markup.PageTree;
 
 /**
  * The lines of an exported article that may belong to its headline. The model cannot tell "Truce Holds" from a section or

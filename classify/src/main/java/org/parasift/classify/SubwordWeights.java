@@ -1,6 +1,6 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.topic.FoldedSubwords;
+import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.features.VectorTable;
 
 /**

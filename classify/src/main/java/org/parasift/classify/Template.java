@@ -1,7 +1,7 @@
 package org.parasift.classify;
 
 import java.util.Objects;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.site.SiteNames;
 
 /**
  * A line that recurs on a site, and what to do with it. It is one row of a template file.

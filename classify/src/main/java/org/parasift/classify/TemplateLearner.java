@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.parasift.classify.internal.template.ArticleFilter;
-import org.parasift.classify.internal.template.ArticleLines;
-import org.parasift.classify.internal.template.Candidates;
-import org.parasift.classify.internal.template.ExampleArticles;
-import org.parasift.classify.internal.template.LineCounter;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.parts.template.ArticleFilter;
+import org.parasift.classify.internal.parts.template.ArticleLines;
+import org.parasift.classify.internal.parts.template.Candidates;
+import org.parasift.classify.internal.parts.template.ExampleArticles;
+import org.parasift.classify.internal.parts.template.LineCounter;
+import org.parasift.classify.internal.text.site.SiteNames;
 import org.parasift.text.Article;
 
 /**

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.tree.Ensemble;
-import org.parasift.classify.internal.tree.TreeNodes;
+import org.parasift.classify.internal.math.tree.Ensemble;
+import org.parasift.classify.internal.math.tree.TreeNodes;
 
 /**
  * Evaluates gradient-boosted trees over named columns, as XGBoost does. Each tree adds a leaf value to one output;

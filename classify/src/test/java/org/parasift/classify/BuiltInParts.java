@@ -1,7 +1,7 @@
 package org.parasift.classify;
 
-import org.parasift.classify.internal.language.LearnedDetector;
-import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.language.LearnedDetector;
+import org.parasift.classify.internal.parts.segmenter.Segmenter;
 
 /** Gives the tests of internal packages parts of the built-in model. */
 public final class BuiltInParts {

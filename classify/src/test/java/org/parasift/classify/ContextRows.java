@@ -3,7 +3,7 @@ package org.parasift.classify;
 import java.util.Optional;
 import org.parasift.classify.internal.legacy.ContextScorer;
 import org.parasift.classify.internal.legacy.TreeScorer;
-import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 

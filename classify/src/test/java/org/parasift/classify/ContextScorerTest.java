@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.text.Article;
 
 class ContextScorerTest {

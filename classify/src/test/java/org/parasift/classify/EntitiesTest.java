@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.internal.layout.SourceRange;
-import org.parasift.classify.internal.layout.UnitLayout;
-import org.parasift.classify.internal.layout.UnitReader;
+import org.parasift.classify.internal.parts.layout.SourceRange;
+import org.parasift.classify.internal.parts.layout.UnitLayout;
+import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.text.Entities;
 import org.parasift.text.ParagraphSplitter;
 

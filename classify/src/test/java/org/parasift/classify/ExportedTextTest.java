@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.network.Network;
-import org.parasift.classify.internal.network.Output;
+import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;

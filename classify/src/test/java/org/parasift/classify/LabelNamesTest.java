@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.internal.settings.LabelNames;
+import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.text.Layout;
-import org.parasift.classify.internal.text.LineForm;
 import org.parasift.classify.internal.text.SentenceEnds;
+import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.classify.internal.text.lines.LineForm;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.network.Network;
-import org.parasift.classify.internal.network.Output;
+import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.text.Article;
 
 /** Tests the rules for short items and captions, mostly with networks that give every unit the same score. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

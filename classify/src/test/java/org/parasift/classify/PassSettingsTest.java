@@ -18,8 +18,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.settings.PassSetting;
-import org.parasift.classify.internal.settings.PassSettings;
+import org.parasift.classify.internal.parts.settings.PassSetting;
+import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.text.ParagraphSplitter;
 
 /** Tests what the numbers in a model file change in the pass for unrelated paragraphs. */

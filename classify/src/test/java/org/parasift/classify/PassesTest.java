@@ -11,10 +11,10 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.legacy.LanguageNeutralScorer;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.unit.ArticleSettings;
-import org.parasift.classify.internal.unit.Unit;
-import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.classify.internal.pipeline.score.TextModelScorer;
+import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
+import org.parasift.classify.internal.pipeline.unit.Unit;
+import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

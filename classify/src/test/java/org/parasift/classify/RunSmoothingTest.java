@@ -10,11 +10,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.legacy.RunGains;
-import org.parasift.classify.internal.pass.PredictionPass;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.score.UnitScorer;
-import org.parasift.classify.internal.unit.ArticleSettings;
-import org.parasift.classify.internal.unit.UnitTable;
+import org.parasift.classify.internal.pipeline.pass.PredictionPass;
+import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
+import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.text.Article;
 
 class RunSmoothingTest {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.text.WrappedLines;
+import org.parasift.classify.internal.text.lines.WrappedLines;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

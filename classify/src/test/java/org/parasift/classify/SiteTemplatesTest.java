@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.site.SiteNames;
 import org.parasift.text.Article;
 
 class SiteTemplatesTest {

@@ -8,9 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
-import org.parasift.classify.internal.template.TemplateExtent;
-import org.parasift.classify.internal.template.TemplateExtent.End;
-import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.classify.internal.parts.template.TemplateExtent;
+import org.parasift.classify.internal.parts.template.TemplateExtent.End;
+import org.parasift.classify.internal.parts.template.TemplateKeys;
 
 class TemplateExtentTest {
     private static final String TEASER = "Also read: Five films to see";

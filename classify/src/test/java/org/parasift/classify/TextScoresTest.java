@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.FeatureVector;

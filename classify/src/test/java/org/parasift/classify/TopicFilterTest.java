@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.pipeline.score.UnitScorer;
 import org.parasift.features.ArticleWords;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.Trees.Node;
 import org.parasift.classify.Trees.Node.Leaf;
 import org.parasift.classify.Trees.Node.Split;
-import org.parasift.classify.internal.tree.BitSlicedTrees;
-import org.parasift.classify.internal.tree.Ensemble;
-import org.parasift.classify.internal.tree.TreeNodes;
+import org.parasift.classify.internal.math.tree.BitSlicedTrees;
+import org.parasift.classify.internal.math.tree.Ensemble;
+import org.parasift.classify.internal.math.tree.TreeNodes;
 
 class TreesTest {
     private static final List<String> COLUMNS = List.of("a", "b", "c", "d");

@@ -26,11 +26,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.network.Network;
-import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.unrelated.Evidence;
-import org.parasift.classify.internal.unrelated.UnrelatedTuning;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.parts.unrelated.Evidence;
+import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.text.ParagraphSplitter;
 
 /** Tests the pass for unrelated paragraphs with hand-set weights for four words, beside a network of constant scores. */

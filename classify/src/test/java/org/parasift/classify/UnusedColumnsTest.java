@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.Trees.Node;
 import org.parasift.classify.internal.legacy.ContextScorer;
 import org.parasift.classify.internal.legacy.TreeScorer;
-import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 import org.parasift.text.Article;

@@ -22,7 +22,7 @@ import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.fit.TooFewRowsException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;

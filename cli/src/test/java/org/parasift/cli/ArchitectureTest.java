@@ -42,15 +42,15 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.cli.command.Verbs;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.Choice;
-import org.parasift.train.ModelSelection;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
+import org.parasift.train.internal.result.ModelSelection;
 
 /** The architecture rules that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)

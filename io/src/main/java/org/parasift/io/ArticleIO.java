@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.WebPage;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.WrittenText;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.JoinedTexts;
@@ -35,18 +36,18 @@ import org.parasift.text.ParagraphSplitter;
  * }</pre>
  *
  * <p>{@link #open(Path)} reads a file or folder one record at a time, and detects format and compression as the command line
- * does. You must close the result, and handle each {@link Document.Failed}: a record that cannot be read causes no exception.
+ * does. You must close the result, and handle each {@link InputDocument.Failed}: a record that cannot be read causes no exception.
  *
  * <pre>{@code
- * try (Documents documents = ArticleIO.open(Path.of("articles.csv"))) {
+ * try (InputDocuments documents = ArticleIO.open(Path.of("articles.csv"))) {
  *     ArticleIO.writeCleaned(documents, cleaner, OutputFormat.JSONL, out, failed -> System.err.println(failed.reason()));
  * }
  * }</pre>
  *
- * <p>All methods are thread-safe, but each {@link Documents} is for one thread.
+ * <p>All methods are thread-safe, but each {@link InputDocuments} is for one thread.
  */
 public final class ArticleIO {
-    private static final RecordOptions VALUES = ReadOptions.DEFAULT.ofRecords("value", true);
+    private static final RecordOptions VALUES = ReadSettings.DEFAULT.ofRecords("value", true);
 
     private ArticleIO() {}
 
@@ -62,7 +63,7 @@ public final class ArticleIO {
 
     /**
      * Cleans an HTML page or fragment, and writes what is kept as CommonMark with GFM tables. For files, see {@link
-     * ReadOptions#withMarkdown}.
+     * ReadSettings#withMarkdown}.
      *
      * @param html the markup
      * @param url the page's address, against which relative links are resolved; if it is empty, the declared one is used
@@ -92,12 +93,12 @@ public final class ArticleIO {
      * @return its records, read one at a time; the caller must close them
      * @throws IOException if the path does not exist or the folder cannot be listed
      */
-    public static Documents open(Path path) throws IOException {
-        return open(path, ReadOptions.DEFAULT);
+    public static InputDocuments open(Path path) throws IOException {
+        return open(path, ReadSettings.DEFAULT);
     }
 
     /**
-     * Opens a file or folder. A record that cannot be read is returned as a {@link Document.Failed}.
+     * Opens a file or folder. A record that cannot be read is returned as a {@link InputDocument.Failed}.
      *
      * @param path the file or folder, on the default file system
      * @param options column names, limits and format overrides
@@ -105,13 +106,13 @@ public final class ArticleIO {
      * @throws IOException if the path does not exist or the folder cannot be listed
      * @throws org.parasift.io.document.InvalidInputException if a folder contains no articles
      */
-    public static Documents open(Path path, ReadOptions options) throws IOException {
+    public static InputDocuments open(Path path, ReadSettings options) throws IOException {
         String name = path.toFile().getPath();
         if (Files.notExists(path)) {
             throw new NoSuchFileException(name);
         }
-        return Documents.open(
-                        List.of(name.equals(Documents.STANDARD_INPUT) ? "./" + name : name),
+        return InputDocuments.open(
+                        List.of(name.equals(InputDocuments.STANDARD_INPUT) ? "./" + name : name),
                         options,
                         InputStream.nullInputStream())
                 .withJavaAdvice();
@@ -119,7 +120,7 @@ public final class ArticleIO {
 
     /**
      * Cleans all records and writes them as {@code parasift clean} does. HTML is written as Markdown if it was read
-     * {@linkplain ReadOptions#withMarkdown for that}.
+     * {@linkplain ReadSettings#withMarkdown for that}.
      *
      * @param documents the records, which are consumed but not closed
      * @param cleaner the cleaner
@@ -129,24 +130,24 @@ public final class ArticleIO {
      * @throws IOException if writing fails
      */
     public static void writeCleaned(
-            Documents documents,
+            InputDocuments documents,
             ArticleCleaner cleaner,
             OutputFormat format,
             Appendable out,
-            Consumer<Document.Failed> onFailure)
+            Consumer<InputDocument.Failed> onFailure)
             throws IOException {
         CleanedRecords records = new CleanedRecords(format, false);
         JoinedTexts joined = new JoinedTexts(true, false);
         JsonArray array = new JsonArray(format == OutputFormat.JSON, false);
         while (documents.hasNext()) {
-            Document document = documents.next();
+            InputDocument document = documents.next();
             if (format == OutputFormat.TEXT) {
                 joined.expect(document);
             }
-            if (document instanceof Document.Text text) {
+            if (document instanceof InputDocument.Text text) {
                 out.append(array.next(
                         joined.next(records.of(text, text.clean(cleaner), "").text())));
-            } else if (document instanceof Document.Failed failure) {
+            } else if (document instanceof InputDocument.Failed failure) {
                 onFailure.accept(failure);
                 out.append(array.next(records.of(failure).text()));
             }
@@ -167,17 +168,18 @@ public final class ArticleIO {
      * @throws IOException if writing fails
      */
     public static void writePredictions(
-            Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
+            InputDocuments documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out)
+            throws IOException {
         boolean hasExport = TitledPredictions.isTable(format) && documents.hasExportAhead();
         TitledPredictions records = new TitledPredictions(new PredictionRecords(format, false, false), hasExport);
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
         out.append(records.header(PredictionUnit.PARAGRAPH));
         while (documents.hasNext()) {
-            Document document = documents.next();
+            InputDocument document = documents.next();
             out.append(array.next(
-                    document instanceof Document.Text text
+                    document instanceof InputDocument.Text text
                             ? records.of(text, text.clean(cleaner), PredictionUnit.PARAGRAPH)
-                            : records.of((Document.Failed) document, PredictionUnit.PARAGRAPH)));
+                            : records.of((InputDocument.Failed) document, PredictionUnit.PARAGRAPH)));
         }
         out.append(array.end());
     }
@@ -190,8 +192,8 @@ public final class ArticleIO {
      * @param options column names, limits and format overrides
      * @return its records, read one at a time; the caller must close them
      */
-    public static Documents open(InputStream in, String name, ReadOptions options) {
-        return Documents.of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, ignored -> in)
+    public static InputDocuments open(InputStream in, String name, ReadSettings options) {
+        return InputDocuments.of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, ignored -> in)
                 .withJavaAdvice();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
-import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.classify.internal.parts.template.TemplateKeys;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.DataReader;

@@ -11,11 +11,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.data.NestedText;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** The records of Firecrawl, Crawl4AI, Jina Reader and LangChain are read without options. */
 class CrawlerRecordsTest {
@@ -142,10 +143,10 @@ class CrawlerRecordsTest {
     /** Returns the text, title and site of each record. */
     private static List<String> describe(byte[] file) throws IOException {
         List<String> records = new ArrayList<>();
-        ReadOptions options = ReadOptions.DEFAULT.withEmptyRows(true);
-        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(file), "a.csv", options)) {
+        ReadSettings options = ReadSettings.DEFAULT.withEmptyRows(true);
+        try (InputDocuments documents = ArticleIO.open(new ByteArrayInputStream(file), "a.csv", options)) {
             documents.forEachRemaining(document -> records.add(
-                    document instanceof Document.Text text
+                    document instanceof InputDocument.Text text
                             ? String.join(" ", text.article().text(), text.title(), text.site())
                                     .strip()
                             : "error"));
@@ -164,10 +165,10 @@ class CrawlerRecordsTest {
     private static List<String> read(String input, String name) throws IOException {
         byte[] bytes = input.replace('␊', '\n').getBytes(StandardCharsets.UTF_8);
         List<String> texts = new ArrayList<>();
-        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(bytes), name, ReadOptions.DEFAULT)) {
+        try (InputDocuments documents = ArticleIO.open(new ByteArrayInputStream(bytes), name, ReadSettings.DEFAULT)) {
             documents.forEachRemaining(document -> {
-                assertThat(document).isInstanceOf(Document.Text.class);
-                texts.add(((Document.Text) document).article().text().strip());
+                assertThat(document).isInstanceOf(InputDocument.Text.class);
+                texts.add(((InputDocument.Text) document).article().text().strip());
             });
             assertThat(documents.notices().skipped()).isEmpty();
         }

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** Every article in the input is either read as its own record or reported as skipped. */
 class EveryArticleTest {
@@ -110,11 +111,11 @@ class EveryArticleTest {
     private int check(int seed, String input, String name) throws IOException {
         String context = "seed " + seed + ": " + input;
         List<String> marks = new ArrayList<>();
-        try (Documents documents = ArticleIO.open(
-                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), name, ReadOptions.DEFAULT)) {
+        try (InputDocuments documents = ArticleIO.open(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), name, ReadSettings.DEFAULT)) {
             documents.forEachRemaining(document -> {
-                assertThat(document).as(context).isInstanceOf(Document.Text.class);
-                String text = ((Document.Text) document).article().text();
+                assertThat(document).as(context).isInstanceOf(InputDocument.Text.class);
+                String text = ((InputDocument.Text) document).article().text();
                 List<String> own =
                         MARK.matcher(text).results().map(MatchResult::group).toList();
                 assertThat(own).as(context).hasSize(1);

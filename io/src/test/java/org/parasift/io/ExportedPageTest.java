@@ -8,8 +8,9 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.WebPage;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.JsonRecords;
 
 class ExportedPageTest {
@@ -22,9 +23,9 @@ class ExportedPageTest {
 
     @Test
     void anArticleOfAnHtmlExportHasAPageThatCleaningDoesNotUse() throws IOException {
-        try (Documents documents =
-                ArticleIO.open(new ByteArrayInputStream(EXPORT.getBytes(UTF_8)), "in.html", ReadOptions.DEFAULT)) {
-            Document.Text text = (Document.Text) documents.next();
+        try (InputDocuments documents =
+                ArticleIO.open(new ByteArrayInputStream(EXPORT.getBytes(UTF_8)), "in.html", ReadSettings.DEFAULT)) {
+            InputDocument.Text text = (InputDocument.Text) documents.next();
             WebPage page = text.origin().page().orElseThrow();
             assertThat(page.article()).isEqualTo(text.article());
             assertThat(page.metadata()).isEqualTo(new PageMetadata("Talks resume", "", "2031-03-04", "", ""));

@@ -9,8 +9,9 @@ import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 class OutOfMemoryTest {
     @Test
@@ -26,12 +27,13 @@ class OutOfMemoryTest {
                 return read();
             }
         };
-        Documents.Opener files = name -> name.equals("export.html")
+        InputDocuments.Opener files = name -> name.equals("export.html")
                 ? new SequenceInputStream(stream("<html>" + "<p>The envoys met.</p>".repeat(100_000)), exhausting)
                 : stream("The envoys met in Geneva.\n");
-        try (Documents documents = Documents.of(List.of("export.html", "story.txt"), "", ReadOptions.DEFAULT, files)) {
-            assertThat(((Document.Failed) documents.next()).reason()).startsWith("export.html: out of memory");
-            assertThat(documents.next()).isInstanceOf(Document.Text.class);
+        try (InputDocuments documents =
+                InputDocuments.of(List.of("export.html", "story.txt"), "", ReadSettings.DEFAULT, files)) {
+            assertThat(((InputDocument.Failed) documents.next()).reason()).startsWith("export.html: out of memory");
+            assertThat(documents.next()).isInstanceOf(InputDocument.Text.class);
         }
     }
 

@@ -15,11 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.binary.WordFile;
 import org.parasift.io.internal.binary.WordParagraph;
 import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 class RtfTest {
     private static final String FONTS =
@@ -135,20 +136,21 @@ class RtfTest {
     }
 
     private List<String> read(String file) throws IOException {
-        return read(ArticleIO.open(bytes(file), "in", ReadOptions.DEFAULT.withLargestRecord(10_000)));
+        return read(ArticleIO.open(bytes(file), "in", ReadSettings.DEFAULT.withLargestRecord(10_000)));
     }
 
     private List<String> read(Path folder) throws IOException {
-        return read(Documents.open(List.of(folder.toString()), ReadOptions.DEFAULT, InputStream.nullInputStream()));
+        return read(
+                InputDocuments.open(List.of(folder.toString()), ReadSettings.DEFAULT, InputStream.nullInputStream()));
     }
 
-    private List<String> read(Documents documents) throws IOException {
+    private List<String> read(InputDocuments documents) throws IOException {
         List<String> records = new ArrayList<>();
         try (documents) {
             documents.forEachRemaining(document -> records.add(
-                    document instanceof Document.Text text
+                    document instanceof InputDocument.Text text
                             ? text.article().text()
-                            : ((Document.Failed) document).reason()));
+                            : ((InputDocument.Failed) document).reason()));
             warnings.addAll(documents.notices().lines());
         }
         return records;

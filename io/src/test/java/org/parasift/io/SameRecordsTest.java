@@ -17,9 +17,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.data.DataRecord;
@@ -27,6 +25,9 @@ import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.RecordOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.CleanedRecords;
 
 /** The same records give the same results as CSV, JSONL, xlsx and Parquet. */
@@ -59,7 +60,7 @@ class SameRecordsTest {
                 table.add(List.of(id, stored(paragraphs), title));
                 expected.add((ids && !id.isEmpty() ? id : "in:" + row) + "/" + title + paragraphs);
             }
-            check(seed, table, ReadOptions.DEFAULT, expected);
+            check(seed, table, ReadSettings.DEFAULT, expected);
         }
     }
 
@@ -83,7 +84,7 @@ class SameRecordsTest {
                     .map(id -> id + "/" + articles.get(id))
                     .toList();
             table.add(0, List.of("article", "paragraph", pick(TEXT_NAMES)));
-            check(seed, table, ReadOptions.DEFAULT, expected);
+            check(seed, table, ReadSettings.DEFAULT, expected);
         }
     }
 
@@ -95,7 +96,7 @@ class SameRecordsTest {
                 List.of("d1", "The envoys met on Monday."),
                 List.of("d2", "Talks end"));
         for (Map.Entry<String, byte[]> file : unsplitFiles(table).entrySet()) {
-            try (Documents documents = open(file, ReadOptions.DEFAULT)) {
+            try (InputDocuments documents = open(file, ReadSettings.DEFAULT)) {
                 assertThat(describe(documents))
                         .as(file.getKey())
                         .containsExactly("d1/[Talks resume, The envoys met on Monday.]", "d2/[Talks end]");
@@ -111,9 +112,9 @@ class SameRecordsTest {
                 List.of("u", "Envoys met."),
                 List.of("u", "They left."));
         for (Map.Entry<String, byte[]> file : unsplitFiles(table).entrySet()) {
-            try (Documents undecided = open(file, ReadOptions.DEFAULT);
-                    Documents joined = open(file, ReadOptions.DEFAULT.withArticle("url"));
-                    Documents separate = open(file, ReadOptions.DEFAULT.withArticle(""))) {
+            try (InputDocuments undecided = open(file, ReadSettings.DEFAULT);
+                    InputDocuments joined = open(file, ReadSettings.DEFAULT.withArticle("url"));
+                    InputDocuments separate = open(file, ReadSettings.DEFAULT.withArticle(""))) {
                 assertThat(describe(undecided))
                         .singleElement()
                         .asString()
@@ -130,9 +131,9 @@ class SameRecordsTest {
                 List.of(List.of("id", "text", "story"), List.of("a", "1001", "The envoys met again."));
         for (Map.Entry<String, byte[]> file : unsplitFiles(table).entrySet()) {
             Path path = Files.write(folder.resolve(file.getKey()), file.getValue());
-            try (Documents stream = open(file, ReadOptions.DEFAULT);
-                    Documents stored = ArticleIO.open(path);
-                    Documents named = ArticleIO.open(path, ReadOptions.DEFAULT.withText("text"))) {
+            try (InputDocuments stream = open(file, ReadSettings.DEFAULT);
+                    InputDocuments stored = ArticleIO.open(path);
+                    InputDocuments named = ArticleIO.open(path, ReadSettings.DEFAULT.withText("text"))) {
                 assertThat(describe(stream)).as(file.getKey()).containsExactly("a/[The envoys met again.]");
                 assertThat(describe(stored)).as(file.getKey()).containsExactly("a/[The envoys met again.]");
                 assertThat(stored.notices().lines()).anyMatch(line -> line.contains("read from 'story'"));
@@ -147,8 +148,8 @@ class SameRecordsTest {
                 "The envoys of both countries met in Geneva on Monday, and agreed to meet again in the spring.";
         String line = "{\"text\": \"Talks resume\\n" + sentence + "\", \"scores\": [{\"sentence\": \"" + sentence
                 + "\"}], \"replies\": [{\"text\": \"" + sentence.replace("Geneva", "Vienna") + "\"}]}";
-        try (Documents documents =
-                open(Map.entry("in.jsonl", line.getBytes(StandardCharsets.UTF_8)), ReadOptions.DEFAULT)) {
+        try (InputDocuments documents =
+                open(Map.entry("in.jsonl", line.getBytes(StandardCharsets.UTF_8)), ReadSettings.DEFAULT)) {
             assertThat(describe(documents)).hasSize(1);
             assertThat(documents.notices().skipped()).containsExactly(Map.entry("a text nested in another record", 1L));
         }
@@ -168,10 +169,10 @@ class SameRecordsTest {
                 List.of("story", "paragraph", "title", "site", "text"),
                 List.of("a", "0", "Talks resume", "example.org", "The envoys met on Monday."),
                 List.of("a", "1", "Talks resume", "example.org", "They will meet again."));
-        ReadOptions options = ReadOptions.DEFAULT.withArticle("story");
+        ReadSettings options = ReadSettings.DEFAULT.withArticle("story");
         for (Map.Entry<String, byte[]> file : files(table, List.of()).entrySet()) {
-            try (Documents documents = open(file, options)) {
-                Document.Text text = (Document.Text) documents.next();
+            try (InputDocuments documents = open(file, options)) {
+                InputDocument.Text text = (InputDocument.Text) documents.next();
                 assertThat(text.article().paragraphs()).as(file.getKey()).hasSize(2);
                 assertThat(text.title()).as(file.getKey()).isEqualTo("Talks resume");
                 assertThat(text.site()).as(file.getKey()).isEqualTo("example.org");
@@ -190,8 +191,8 @@ class SameRecordsTest {
                 {"article": "a", "paragraph": 0, "text": "The envoys met on Monday."}
                 {"article": "a", "paragraph": 1, "text": "They will meet again.", "note": "x"}
                 """.getBytes(StandardCharsets.UTF_8);
-        try (Documents documents = open(Map.entry("in.jsonl", lines), ReadOptions.DEFAULT)) {
-            Document.Text text = (Document.Text) documents.next();
+        try (InputDocuments documents = open(Map.entry("in.jsonl", lines), ReadSettings.DEFAULT)) {
+            InputDocument.Text text = (InputDocument.Text) documents.next();
             CleanedRecords output = new CleanedRecords(OutputFormat.CSV, false);
             output.expect(text);
             assertThat(output.of(text, text.clean(ArticleCleaner.builtIn()), "").text())
@@ -206,7 +207,7 @@ class SameRecordsTest {
         for (String text : List.of("The envoys met on…", "The envoys met.", story)) {
             List<List<String>> table = List.of(List.of("text", "full_text"), List.of(text, story));
             for (Map.Entry<String, byte[]> file : files(table, List.of()).entrySet()) {
-                try (Documents documents = open(file, ReadOptions.DEFAULT)) {
+                try (InputDocuments documents = open(file, ReadSettings.DEFAULT)) {
                     assertThat(describe(documents)).containsExactly("in:1/[" + text.strip() + "]");
                     assertThat(documents.notices().lines())
                             .as(file.getKey())
@@ -247,17 +248,17 @@ class SameRecordsTest {
         }
         Files.createFile(root.resolve("_SUCCESS"));
         String first = "title=A%2Fb+c/part-0:1/A/b+c[One.]";
-        try (Documents all = ArticleIO.open(root);
-                Documents one = ArticleIO.open(root.resolve("title=A%2Fb+c/part-0.parquet"))) {
+        try (InputDocuments all = ArticleIO.open(root);
+                InputDocuments one = ArticleIO.open(root.resolve("title=A%2Fb+c/part-0.parquet"))) {
             assertThat(describe(all)).containsExactly(first, "title=__HIVE_DEFAULT_PARTITION__/part-0:1/[One.]");
             assertThat(describe(one)).containsExactly(first);
         }
     }
 
-    private void check(int seed, List<List<String>> table, ReadOptions options, List<String> expected)
+    private void check(int seed, List<List<String>> table, ReadSettings options, List<String> expected)
             throws IOException {
         for (Map.Entry<String, byte[]> file : files(table, pick(TITLES)).entrySet()) {
-            try (Documents documents = open(file, options)) {
+            try (InputDocuments documents = open(file, options)) {
                 assertThat(describe(documents))
                         .as("seed %d, %s, columns %s", seed, file.getKey(), table.get(0))
                         .isEqualTo(expected);
@@ -282,14 +283,14 @@ class SameRecordsTest {
                 "in.parquet", TableFiles.parquet(table));
     }
 
-    private static Documents open(Map.Entry<String, byte[]> file, ReadOptions options) throws IOException {
+    private static InputDocuments open(Map.Entry<String, byte[]> file, ReadSettings options) throws IOException {
         return ArticleIO.open(new ByteArrayInputStream(file.getValue()), file.getKey(), options);
     }
 
-    private static List<String> describe(Documents documents) {
+    private static List<String> describe(InputDocuments documents) {
         List<String> described = new ArrayList<>();
         documents.forEachRemaining(document -> described.add(
-                document instanceof Document.Text text
+                document instanceof InputDocument.Text text
                         ? text.id() + "/" + text.title()
                                 + text.article().paragraphs().stream()
                                         .map(text.article()::text)

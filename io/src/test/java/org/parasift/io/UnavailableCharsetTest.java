@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** Declarations of ISO-8859-14, which browsers know and every JDK lacks. */
 class UnavailableCharsetTest {
@@ -99,15 +100,15 @@ class UnavailableCharsetTest {
     /** Returns the text or the error of each record. */
     private static List<String> read(String name, String bytes) throws IOException {
         List<String> records = new ArrayList<>();
-        try (Documents documents = Documents.of(
+        try (InputDocuments documents = InputDocuments.of(
                 List.of(name),
                 "",
-                ReadOptions.DEFAULT,
+                ReadSettings.DEFAULT,
                 file -> new ByteArrayInputStream(bytes.getBytes(StandardCharsets.ISO_8859_1)))) {
             documents.forEachRemaining(document -> records.add(
-                    document instanceof Document.Text text
+                    document instanceof InputDocument.Text text
                             ? text.article().text().strip()
-                            : ((Document.Failed) document).reason()));
+                            : ((InputDocument.Failed) document).reason()));
         }
         return records;
     }

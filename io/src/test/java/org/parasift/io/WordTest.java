@@ -17,9 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Resources;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 class WordTest {
     private static final String LINE = "<r><pict><line/></pict></r>";
@@ -185,7 +186,7 @@ class WordTest {
         Files.createFile(folder.resolve("new.docx"));
         Files.writeString(folder.resolve("~$5bn deal.txt"), "A story.");
         Files.write(folder.resolve("~$port.txt"), Arrays.copyOf(new byte[] {1, 'A'}, 162));
-        try (Documents documents = ArticleIO.open(folder)) {
+        try (InputDocuments documents = ArticleIO.open(folder)) {
             assertThat(documents).toIterable().map(WordTest::shown).containsExactly("A story.");
             assertThat(documents.notices().skipped())
                     .isEqualTo(Map.of("an empty Word file", 2L, "a hidden, system or documentation file", 1L));
@@ -211,17 +212,17 @@ class WordTest {
 
     private List<String> read(byte[] file) throws IOException {
         List<String> records = new ArrayList<>();
-        try (Documents documents =
-                ArticleIO.open(new ByteArrayInputStream(file), "in", ReadOptions.DEFAULT.withLargestRecord(10_000))) {
+        try (InputDocuments documents =
+                ArticleIO.open(new ByteArrayInputStream(file), "in", ReadSettings.DEFAULT.withLargestRecord(10_000))) {
             documents.forEachRemaining(document -> records.add(shown(document).replace('\n', '/')));
             warnings.addAll(documents.notices().lines());
         }
         return records;
     }
 
-    private static String shown(Document document) {
-        if (!(document instanceof Document.Text text)) {
-            return ((Document.Failed) document).reason();
+    private static String shown(InputDocument document) {
+        if (!(document instanceof InputDocument.Text text)) {
+            return ((InputDocument.Failed) document).reason();
         }
         return text.origin().rows().isEmpty()
                 ? text.article().text()

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 class XlsxTest {
     private static final String HEADER = "<row><c t='inlineStr'><is><t>text</t></is></c></row>";
@@ -131,11 +132,12 @@ class XlsxTest {
 
     private List<String> read(byte[] file) throws IOException {
         List<String> results = new ArrayList<>();
-        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(file), "in.xlsx", ReadOptions.DEFAULT)) {
+        try (InputDocuments documents =
+                ArticleIO.open(new ByteArrayInputStream(file), "in.xlsx", ReadSettings.DEFAULT)) {
             documents.forEachRemaining(document -> results.add(
-                    document instanceof Document.Text text
+                    document instanceof InputDocument.Text text
                             ? text.id() + " " + text.article().text().strip().replaceAll("\n+", " + ")
-                            : ((Document.Failed) document).reason()));
+                            : ((InputDocument.Failed) document).reason()));
             warnings.addAll(documents.notices().lines());
         }
         return results;

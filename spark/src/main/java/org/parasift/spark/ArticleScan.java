@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.StructType;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 
 /** Reads the articles of a whole corpus, in any format, and derives rows from them. */
 interface ArticleScan {
@@ -15,11 +15,11 @@ interface ArticleScan {
 
     /** Converts the articles of one task to rows, on an executor. */
     interface Mapper extends Serializable {
-        Stream<Row> rows(Stream<Document.Text> articles);
+        Stream<Row> rows(Stream<InputDocument.Text> articles);
 
         /** Skips failed records, which are reported when the corpus is classified. */
-        default Iterator<Row> rowsOfRecords(Stream<Document> records) {
-            return rows(records.filter(Document.Text.class::isInstance).map(Document.Text.class::cast))
+        default Iterator<Row> rowsOfRecords(Stream<InputDocument> records) {
+            return rows(records.filter(InputDocument.Text.class::isInstance).map(InputDocument.Text.class::cast))
                     .iterator();
         }
     }

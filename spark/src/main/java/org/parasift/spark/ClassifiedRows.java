@@ -8,7 +8,7 @@ import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.apache.spark.util.CollectionAccumulator;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 
 /** Produces one output row per record of a task, and submits the task's report after the last one. */
 final class ClassifiedRows {
@@ -37,14 +37,14 @@ final class ClassifiedRows {
     }
 
     /** Returns a record's row: its id and text, the input values that pass through, and the results. */
-    Row row(Document document, Object[] others) {
+    Row row(InputDocument document, Object[] others) {
         report.records++;
         Object[] values = new Object[2 + others.length + RowClassifier.COLUMNS.length()];
         Object[] results;
-        String wrong = document instanceof Document.Text text
+        String wrong = document instanceof InputDocument.Text text
                 ? unpairedSurrogate(text.article().text())
-                : ((Document.Failed) document).reason();
-        if (document instanceof Document.Text text && wrong.isEmpty()) {
+                : ((InputDocument.Failed) document).reason();
+        if (document instanceof InputDocument.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
             results = classifier.classify(text, report.outcomes::count);
             report.sites.add(text.templateSiteSupplier(), templateSites);

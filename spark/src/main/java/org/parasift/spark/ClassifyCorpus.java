@@ -29,8 +29,8 @@ import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.Console;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.Rescue;
@@ -77,7 +77,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Mixin
     private final ArticleOptions articles =
-            new ArticleOptions(Math.min(RowClassifier.LARGEST, ReadOptions.DEFAULT.largestRecord()));
+            new ArticleOptions(Math.min(RowClassifier.LARGEST, ReadSettings.DEFAULT.largestRecord()));
 
     @Mixin
     private final ModelOption model = new ModelOption();
@@ -245,7 +245,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         Notices notices = new Notices();
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
-        ReadOptions requested = articles.readOptions().withMarkdown(markdown.isSet());
+        ReadSettings requested = articles.readOptions().withMarkdown(markdown.isSet());
         InputColumns columns = new InputColumns(
                 new CommandColumns(Map.of(), Objects.requireNonNull(spec), requested),
                 CorpusTables.first(files, requested, configuration),
@@ -256,7 +256,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             throw new IOException("the files need different columns (expected a separate run for each kind of file,"
                     + " or --text-column)");
         }
-        ReadOptions options = columns.forFiles();
+        ReadSettings options = columns.forFiles();
         String command = (options + " " + partSize + " " + learnTemplates + " " + to + " "
                         + ModelOption.fingerprint(read) + pages.text() + rescue.text() + wholeLines.text()
                         + (spans ? " spans" : "")

@@ -24,10 +24,10 @@ import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.RemoteIterator;
 import org.apache.hadoop.util.functional.RemoteIterators;
-import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.train.corpus.InputException;
 
@@ -66,7 +66,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                     List<CorpusFile> own = new ArrayList<>();
                     addFolder(system, status.getPath(), folderName(status.getPath()), notices, own);
                     // RTF is the only listed format whose suffixes Documents does not know.
-                    own.forEach(file -> (Documents.mayHoldRecords(file.name) ? found : rtf).add(file));
+                    own.forEach(file -> (InputDocuments.mayHoldRecords(file.name) ? found : rtf).add(file));
                 } else {
                     found.add(of(status, folderName(status.getPath().getParent())));
                 }
@@ -114,7 +114,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                 addFolder(system, status.getPath(), input, notices, found);
             } else if (status.getLen() == 0 && FolderFiles.isWord(name)) {
                 notices.skip("an empty Word file", "", name);
-            } else if (Documents.mayHoldRecords(status.getPath().getName())
+            } else if (InputDocuments.mayHoldRecords(status.getPath().getName())
                     || FolderFiles.isRtf(name, () -> system.open(status.getPath()))) {
                 found.add(of(status, input));
             } else {

@@ -29,8 +29,8 @@ import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.InputTables;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.write.Rescue;
 
 /** Classifies a corpus batch by batch, from the driver. */
@@ -42,7 +42,7 @@ final class CorpusRun {
 
     private final SparkSession spark;
     private final JavaSparkContext context;
-    private final ReadOptions options;
+    private final ReadSettings options;
     private Broadcast<SharedModel> model;
     private final SliceReader reader;
     private final CorpusOutput output;
@@ -60,7 +60,7 @@ final class CorpusRun {
      */
     CorpusRun(
             SparkSession spark,
-            ReadOptions options,
+            ReadSettings options,
             boolean checksTexts,
             Broadcast<SharedModel> model,
             CorpusOutput output,

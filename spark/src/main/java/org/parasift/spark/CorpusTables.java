@@ -6,9 +6,9 @@ import java.util.List;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.columns.TableSource;
+import org.parasift.io.internal.document.ReadSettings;
 
 /** Lists the files of a corpus by which the driver chooses the columns. */
 final class CorpusTables {
@@ -18,7 +18,7 @@ final class CorpusTables {
     private CorpusTables() {}
 
     /** Returns the first files that may be tables, as many as for a folder on the command line. */
-    static List<TableSource> first(List<CorpusFile> files, ReadOptions options, Configuration configuration) {
+    static List<TableSource> first(List<CorpusFile> files, ReadSettings options, Configuration configuration) {
         return files.stream()
                 .filter(file -> InputTables.mayHaveColumns(options.format().or(() -> Format.of(file.name()))))
                 .limit(InputTables.PER_FOLDER)

@@ -26,11 +26,11 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.TemplateLearner;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.template.ArticleLines;
-import org.parasift.classify.internal.template.Candidates;
-import org.parasift.classify.internal.template.ExampleArticles;
-import org.parasift.classify.internal.template.Observation;
-import org.parasift.io.document.Document;
+import org.parasift.classify.internal.parts.template.ArticleLines;
+import org.parasift.classify.internal.parts.template.Candidates;
+import org.parasift.classify.internal.parts.template.ExampleArticles;
+import org.parasift.classify.internal.parts.template.Observation;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.template.ArticlePages;
 import org.parasift.text.Article;
 
@@ -102,7 +102,7 @@ final class CorpusTemplates {
     }
 
     /** Returns the lines that are counted: the blocks of a page, or a text with its line breaks restored. */
-    private static Article article(Document.Text text, ParagraphClassifier classifier) {
+    private static Article article(InputDocument.Text text, ParagraphClassifier classifier) {
         return ArticlePages.of(text)
                 .map(WebPage::article)
                 .orElseGet(() -> classifier.restoreLineBreaks(text.article()));
@@ -112,7 +112,8 @@ final class CorpusTemplates {
         return coalesce(aggregate, lit(0L));
     }
 
-    private static Stream<Row> observe(Stream<Document.Text> articles, ExampleArticles examples, SharedModel model) {
+    private static Stream<Row> observe(
+            Stream<InputDocument.Text> articles, ExampleArticles examples, SharedModel model) {
         ParagraphClassifier classifier =
                 model.classifier().withTemplates(SiteTemplates.NONE).anyTopic();
         return articles.flatMap(text -> observe(text, examples, classifier).stream())
@@ -120,7 +121,7 @@ final class CorpusTemplates {
     }
 
     private static List<Observation> observe(
-            Document.Text text, ExampleArticles examples, ParagraphClassifier classifier) {
+            InputDocument.Text text, ExampleArticles examples, ParagraphClassifier classifier) {
         String site = text.templateSite();
         Article article = article(text, classifier);
         if (!examples.contains(site, article)) {

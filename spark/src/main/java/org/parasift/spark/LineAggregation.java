@@ -21,9 +21,9 @@ import org.apache.spark.sql.api.java.UDF2;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Template.Match;
-import org.parasift.classify.internal.template.ArticleLines;
-import org.parasift.classify.internal.template.ArticleLines.Line;
-import org.parasift.classify.internal.template.LineCounts;
+import org.parasift.classify.internal.parts.template.ArticleLines;
+import org.parasift.classify.internal.parts.template.ArticleLines.Line;
+import org.parasift.classify.internal.parts.template.LineCounts;
 
 /**
  * Computes the {@link LineCounts} of a corpus with Spark's aggregations. All of them are in integers, so the result equals

@@ -21,10 +21,10 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -41,7 +41,7 @@ final class ParquetCorpus {
     private static final int FOOTERS_PER_JOB = 20_000;
 
     private final SparkSession spark;
-    private final ReadOptions options;
+    private final ReadSettings options;
     private final Folders folders;
     private final boolean checksTexts;
     /** The columns of each file. */
@@ -57,7 +57,7 @@ final class ParquetCorpus {
      *
      * @throws InputException if no file can be read
      */
-    ParquetCorpus(SparkSession spark, List<Slice> slices, ReadOptions options, Folders folders, SliceReader reader) {
+    ParquetCorpus(SparkSession spark, List<Slice> slices, ReadSettings options, Folders folders, SliceReader reader) {
         this.spark = spark;
         this.options = options;
         this.folders = folders;
@@ -173,8 +173,8 @@ final class ParquetCorpus {
             ClassifiedRows failed = new ClassifiedRows(model, reports);
             List<Row> rows = Slice.filesOf(slices)
                     .filter(damaged::containsKey)
-                    .map(file ->
-                            new Document.Failed(ParquetRows.idOf(folders.below(file)), damaged.getOrDefault(file, "")))
+                    .map(file -> new InputDocument.Failed(
+                            ParquetRows.idOf(folders.below(file)), damaged.getOrDefault(file, "")))
                     .map(failure -> failed.row(failure, others))
                     .toList();
             reports.add(failed.report);

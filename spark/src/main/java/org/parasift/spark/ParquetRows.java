@@ -21,9 +21,7 @@ import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.TextCheck;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
@@ -33,6 +31,8 @@ import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.data.WrittenText;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.io.internal.read.PageOrigins;
@@ -45,7 +45,7 @@ final class ParquetRows implements Serializable {
     private static final long serialVersionUID = 1;
     private static final int ABSENT = -1;
 
-    private final ReadOptions options;
+    private final ReadSettings options;
     private final StructType columns;
     private final StructType types;
     private final String[] names;
@@ -64,7 +64,7 @@ final class ParquetRows implements Serializable {
      * @param types the same columns with their types in the files
      * @throws MalformedDataException if there is no text column
      */
-    ParquetRows(StructType columns, StructType types, ReadOptions options) {
+    ParquetRows(StructType columns, StructType types, ReadSettings options) {
         this.options = options;
         this.columns = columns;
         this.types = types;
@@ -104,7 +104,7 @@ final class ParquetRows implements Serializable {
             NestedText nested = new NestedText(recordOptions());
             Map<String, TextCheck> checks = new TreeMap<>();
             Function<Row, Row> convert = row -> {
-                Document document = document(row, texts, markup, nested);
+                InputDocument document = document(row, texts, markup, nested);
                 if (checksTexts) {
                     checks.computeIfAbsent(row.getString(names.length), file -> new TextCheck())
                             .add(document);
@@ -178,7 +178,7 @@ final class ParquetRows implements Serializable {
         return file.replaceFirst("\\.parquet$", "");
     }
 
-    private Document document(Row row, WrittenText texts, FieldMarkup markup, NestedText nested) {
+    private InputDocument document(Row row, WrittenText texts, FieldMarkup markup, NestedText nested) {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
         String where = file + ":" + line;
@@ -186,25 +186,26 @@ final class ParquetRows implements Serializable {
         try {
             column = isNested ? text : textColumn(row, nested);
         } catch (MalformedDataException e) {
-            return new Document.Failed(ownId(row).orElse(idOf(file) + ":" + line), where + ": " + e.getMessage());
+            return new InputDocument.Failed(ownId(row).orElse(idOf(file) + ":" + line), where + ": " + e.getMessage());
         }
         NestedText.Found found = isNested ? nested.find(List.of(names), json(row)) : inColumn(row, column);
         String name = found.id().orElseGet(() -> idOf(file) + ":" + line);
         String value = found.text();
         String wrong = error(row, found);
         if (!wrong.isEmpty()) {
-            return new Document.Failed(name, where + ": " + wrong);
+            return new InputDocument.Failed(name, where + ": " + wrong);
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
-        Document.Origin origin = new Document.Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
+        InputDocument.Origin origin = new InputDocument.Origin(
+                        file, folder, Format.PARQUET, false, "", Optional.empty())
                 .withRows(List.of(members(row, column, nested.path())), List.of());
         String text = texts.of(value, line);
-        Document.Origin marked = markup.takePage(name, value)
+        InputDocument.Origin marked = markup.takePage(name, value)
                 .map(page -> PageOrigins.withPage(origin, page))
                 .orElseGet(() -> options.markdown()
                         ? origin.withStructureIn(name, value, text)
                         : origin.withPageIn(name, value));
-        return Document.of(name, text, options.whole() || options.wholeRecords(), where, marked);
+        return InputDocument.of(name, text, options.whole() || options.wholeRecords(), where, marked);
     }
 
     private List<JsonNode> json(Row row) {

@@ -12,11 +12,11 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.JsonRecords;
 
 /** Converts the records of slices to rows: their id, text, other members as JSON, and predictions. */
@@ -29,7 +29,7 @@ final class RecordRows {
     static FlatMapFunction<Slice, Row> classified(
             SliceReader reader, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         return slice -> {
-            Documents documents = reader.records(slice);
+            InputDocuments documents = reader.records(slice);
             ClassifiedRows rows = new ClassifiedRows(model, reports);
             return rows.of(documents, document -> rows.row(document, new Object[] {members(document)}), () -> {
                 rows.report.notices.addAll(documents.notices());
@@ -47,10 +47,10 @@ final class RecordRows {
     static JavaRDD<String> objects(JavaRDD<Slice> slices, SliceReader reader) {
         return slices.flatMap(slice -> slice.files().stream().map(slice::only).iterator())
                 .flatMap(file -> {
-                    Documents documents = reader.records(file);
+                    InputDocuments documents = reader.records(file);
                     return SliceReader.stream(documents)
                             .map(document -> {
-                                if (document instanceof Document.Text text
+                                if (document instanceof InputDocument.Text text
                                         && !List.of(Format.JSONL, Format.XLSX, Format.PARQUET, Format.XML)
                                                 .contains(text.origin().format())) {
                                     SliceReader.close(documents);
@@ -63,9 +63,9 @@ final class RecordRows {
     }
 
     /** Returns a record's JSON object, or null. For a failed record, it is recovered from the bytes if possible. */
-    private static @Nullable String members(Document document) {
-        if (document instanceof Document.Text text) {
-            Document.Origin origin = text.origin();
+    private static @Nullable String members(InputDocument document) {
+        if (document instanceof InputDocument.Text text) {
+            InputDocument.Origin origin = text.origin();
             if (!origin.paragraphs().isEmpty()) {
                 return JsonRecords.ofParagraphs(origin.rows());
             }
@@ -73,11 +73,11 @@ final class RecordRows {
                     ? JsonRecords.of(origin.rows().get(0))
                     : origin.json().map(RecordRows::strict).orElse(null);
         }
-        List<TableRow> rows = ((Document.Failed) document).rows();
+        List<TableRow> rows = ((InputDocument.Failed) document).rows();
         if (!rows.isEmpty()) {
             return rows.get(0).position() < 0 ? JsonRecords.of(rows.get(0)) : JsonRecords.ofParagraphs(rows);
         }
-        String source = ((Document.Failed) document).source();
+        String source = ((InputDocument.Failed) document).source();
         String line = new String(Base64.getDecoder().decode(source), StandardCharsets.UTF_8).strip();
         return line.startsWith("{") ? line : null;
     }

@@ -27,11 +27,11 @@ import org.parasift.classify.Outcome;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.Topic;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.text.ArticleSite;
+import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Site;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -111,7 +111,7 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
     }
 
     /** Returns whether an input column is replaced by the output column with the same name and value. */
-    static boolean replaces(ReadOptions how, String column) {
+    static boolean replaces(ReadSettings how, String column) {
         return (column.equals("id") && how.id().equals(column))
                 || (column.equals("text") && how.text().equals(column));
     }
@@ -131,7 +131,7 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
     }
 
     /** Returns the values of {@link #COLUMNS} for a record, and passes on its result. */
-    Object[] classify(Document.Text document, Consumer<CleanedArticle> results) {
+    Object[] classify(InputDocument.Text document, Consumer<CleanedArticle> results) {
         CleanedArticle result = document.clean(cleaner);
         results.accept(result);
         return values(result, document.cleanedText(result), document.origin().markup());

@@ -23,10 +23,10 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.SerializableConfiguration;
 import org.apache.spark.util.TaskCompletionListener;
-import org.parasift.io.Documents;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** Opens slices on an executor with the command line's readers. */
 final class SliceReader implements Serializable {
@@ -36,7 +36,7 @@ final class SliceReader implements Serializable {
     private static final Pattern LOCAL = Pattern.compile("local(?:\\[[^,]+(?:,\\s*([0-9]+)\\s*)?])?");
 
     private final Broadcast<SerializableConfiguration> configuration;
-    private final ReadOptions options;
+    private final ReadSettings options;
     private final String above;
     private final boolean checksTexts;
 
@@ -49,7 +49,7 @@ final class SliceReader implements Serializable {
      * @param above the common folder of all files; ends with a slash
      * @param checksTexts whether to warn about a text column without texts
      */
-    SliceReader(SparkContext context, ReadOptions options, String above, boolean checksTexts) {
+    SliceReader(SparkContext context, ReadSettings options, String above, boolean checksTexts) {
         this.checksTexts = checksTexts;
         this.above = above;
         this.configuration = JavaSparkContext.fromSparkContext(context)
@@ -62,10 +62,10 @@ final class SliceReader implements Serializable {
     }
 
     /** Streams the records of a slice. They are closed when the task ends. */
-    Documents records(Slice slice) {
+    InputDocuments records(Slice slice) {
         // Only files of separate texts are split, and a part must not decide otherwise.
-        ReadOptions own = slice.isPart() ? options.withArticle("") : options;
-        Documents documents = Documents.of(
+        ReadSettings own = slice.isPart() ? options.withArticle("") : options;
+        InputDocuments documents = InputDocuments.of(
                 slice.files(), above, own.fromLine(slice.firstLine()), name -> open(name, slice.from(), slice.to()));
         documents.selectingColumns(checksTexts ? ColumnSelector.BY_NAME : ColumnSelector.UNCHECKED);
         TaskCompletionListener close = context -> close(documents);
@@ -93,7 +93,7 @@ final class SliceReader implements Serializable {
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(records, Spliterator.ORDERED), false);
     }
 
-    static void close(Documents documents) {
+    static void close(InputDocuments documents) {
         try {
             documents.close();
         } catch (IOException e) {

@@ -10,7 +10,7 @@ import org.apache.spark.sql.execution.QueryExecution;
 import org.apache.spark.sql.util.ExecutionListenerManager;
 import org.apache.spark.sql.util.QueryExecutionListener;
 import org.apache.spark.util.AccumulatorV2;
-import org.parasift.classify.internal.text.ArticleSite;
+import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.internal.template.SiteMatches;
 import org.parasift.io.internal.template.TemplateSites;
 

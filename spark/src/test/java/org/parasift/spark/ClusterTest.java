@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 import scala.reflect.ClassTag;
 
 /** Conditions of real clusters, simulated on this machine. */
@@ -150,7 +150,7 @@ class ClusterTest {
         List<CorpusFile> files =
                 CorpusFile.find(List.of(folder.toString()), context.hadoopConfiguration(), new Notices());
         int before = context.sc().dagScheduler().numTotalJobs();
-        assertThat(LineCuts.cut(files, 8000, new SliceReader(context.sc(), ReadOptions.DEFAULT, "/", true), context))
+        assertThat(LineCuts.cut(files, 8000, new SliceReader(context.sc(), ReadSettings.DEFAULT, "/", true), context))
                 .hasSize(6);
         assertThat(context.sc().dagScheduler().numTotalJobs() - before).isEqualTo(2);
     }

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Template.Match;
-import org.parasift.classify.internal.template.ArticleLines;
-import org.parasift.classify.internal.template.LineCounter;
-import org.parasift.classify.internal.template.LineCounts;
+import org.parasift.classify.internal.parts.template.ArticleLines;
+import org.parasift.classify.internal.parts.template.LineCounter;
+import org.parasift.classify.internal.parts.template.LineCounts;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Calibration;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.fit.IsotonicRegression;
-import org.parasift.train.fit.PlattScaling;
+import org.parasift.train.internal.solver.IsotonicRegression;
+import org.parasift.train.internal.solver.PlattScaling;
 
 /**
  * Selects the calibration with the lowest log loss on held-out folds; no calibration is also a candidate. Each fold is calibrated

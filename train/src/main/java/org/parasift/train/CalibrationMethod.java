@@ -8,9 +8,9 @@ public enum CalibrationMethod {
     AUTO,
     /** Keeps the trainer's probabilities. */
     NONE,
-    /** A logistic curve for each label ({@link org.parasift.train.fit.PlattScaling}). */
+    /** A logistic curve for each label ({@link org.parasift.train.internal.solver.PlattScaling}). */
     PLATT,
-    /** A piecewise linear, increasing curve for each label ({@link org.parasift.train.fit.IsotonicRegression}). */
+    /** A piecewise linear, increasing curve for each label ({@link org.parasift.train.internal.solver.IsotonicRegression}). */
     ISOTONIC;
 
     /** Returns the name used in manifests and options, such as {@code platt}. */

@@ -12,8 +12,8 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.ExtractedRows;
 
 /**
  * Selects among settings by cross-validation on the training data. All candidates are scored on the same folds and

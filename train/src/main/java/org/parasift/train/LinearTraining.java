@@ -12,13 +12,13 @@ import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.CrossValidator;
-import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.fit.ExtractedRows;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.eval.CrossValidator;
+import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.fit.ExtractedRows;
+import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /** Cross-validates, calibrates and fits a model on the counted rows. A positive {@code maxFeatures} compacts it. */

@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.Calibration;
-import org.parasift.classify.internal.multilabel.LabelRule;
-import org.parasift.classify.internal.weights.Logistic;
-import org.parasift.train.fit.IsotonicRegression;
-import org.parasift.train.fit.PlattScaling;
+import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.parts.multilabel.LabelRule;
+import org.parasift.train.internal.solver.IsotonicRegression;
+import org.parasift.train.internal.solver.PlattScaling;
 
 /**
  * Converts the raw scores of one-vs-rest models to log-odds, and selects their threshold on held-out scores.

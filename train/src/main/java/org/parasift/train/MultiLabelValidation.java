@@ -10,15 +10,15 @@ import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.parasift.classify.Calibration;
-import org.parasift.classify.internal.multilabel.LabelRule;
-import org.parasift.classify.internal.multilabel.MultiLabelModel;
-import org.parasift.classify.internal.multilabel.SparseWeights;
+import org.parasift.classify.internal.parts.multilabel.LabelRule;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.MultiLabelScores;
-import org.parasift.train.fit.BinaryRelevance;
+import org.parasift.train.internal.fit.BinaryRelevance;
 
 /**
  * The cross-validation of one trainer and recipe on multi-label data.

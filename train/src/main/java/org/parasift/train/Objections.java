@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.SamplingUnits;
-import org.parasift.train.eval.Binomial;
-import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.SamplingUnits;
+import org.parasift.train.internal.eval.PairedComparison;
+import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.StoryLoss;
 

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.weights.LabelThresholds;
+import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.tuning.LabelOptions;
 

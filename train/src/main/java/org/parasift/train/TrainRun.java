@@ -15,14 +15,14 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.fit.ExtractedRows;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.fit.ExtractedRows;
+import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.tuning.LabelOptions;
 

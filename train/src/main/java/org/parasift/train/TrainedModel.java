@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.settings.DropLabelRequirement;
+import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
@@ -19,11 +19,11 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.data.TrainingColumns;
+import org.parasift.train.internal.finetune.FineTuner;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.run.Outcome;
-import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.GuessingCheck;
 
 /** A model and its cross-validation, before anything is written. */

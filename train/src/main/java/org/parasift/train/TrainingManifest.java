@@ -7,15 +7,15 @@ import java.util.TreeMap;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.eval.TrainedOn;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.data.TrainingColumns;
+import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.hash.Sketches;
 
 /** Describes how a model was trained: data, settings, versions and scores. It contains no times, paths or machine details. */
 final class TrainingManifest {

@@ -11,9 +11,9 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.RunDetails;
-import org.parasift.train.internal.run.TrainingOutput;
 import org.tribuo.classification.Label;
 
 /**

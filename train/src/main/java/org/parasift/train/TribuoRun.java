@@ -11,16 +11,16 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.CrossValidator;
-import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.eval.CrossValidator;
+import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.fit.TribuoFit;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.tuning.GuessingCheck;
 import org.parasift.train.tribuo.CorpusDataSource;
-import org.parasift.train.tribuo.internal.TribuoFit;
 
 /**
  * Cross-validates any Tribuo classification trainer on the folds that {@link TrainRun} uses, and trains it on all rows.

@@ -34,7 +34,8 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Evaluation;
-import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.finetune.FineTuner;
+import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.run.TrainingOptions;
 

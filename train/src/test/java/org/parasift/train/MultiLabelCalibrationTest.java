@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Calibration;
-import org.parasift.classify.internal.multilabel.LabelRule;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.train.eval.MultiLabelScores;
 
 class MultiLabelCalibrationTest {

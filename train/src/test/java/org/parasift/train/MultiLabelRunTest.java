@@ -25,8 +25,8 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.SolverTrainer;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.run.Outcome;
-import org.parasift.train.internal.run.TrainingOutput;
 
 class MultiLabelRunTest {
     private static final List<String> TOPICS = List.of("grain", "oil", "ship", "trade");

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.Objections.Change;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 class ObjectionsTest {

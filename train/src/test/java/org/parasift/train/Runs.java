@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.run.Outcome;
-import org.parasift.train.internal.run.TrainingOutput;
 
 /** Trains and saves models for tests that read the files or the held-out predictions. */
 public final class Runs {

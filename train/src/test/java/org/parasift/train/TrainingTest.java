@@ -32,7 +32,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.run.Route;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.tribuo.classification.dtree.CARTClassificationTrainer;

@@ -15,7 +15,7 @@ import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;
-import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.internal.html.BarChart;
 
 /** Scores the predictions of all systems with the same code, and lays out the comparison. */
 record MultiLabelReport(MultiLabelCorpus train, MultiLabelCorpus test, Result parasift, List<Result> baselines) {

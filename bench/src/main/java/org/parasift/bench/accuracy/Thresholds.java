@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.parasift.classify.internal.multilabel.LabelRule;
+import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;

@@ -8,8 +8,8 @@ import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.Fitter;
 import org.tribuo.util.tokens.Tokenizer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 

@@ -16,7 +16,7 @@ import org.parasift.bench.text.NewsText;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
-import org.parasift.train.markup.LabelledPage;
+import org.parasift.train.internal.markup.LabelledPage;
 
 /**
  * How much does cleaning a page cost compared with parsing it? {@code -Dbench.pages=FILE} reads real pages from the {@code

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.train.report.internal.BarChart;
-import org.parasift.train.report.internal.Html;
+import org.parasift.train.internal.html.BarChart;
+import org.parasift.train.internal.html.Html;
 
 /** Lists the reports of a folder with the finding and the first chart of each. */
 public record IndexPage(List<StoredReport> reports) {

@@ -2,7 +2,7 @@ package org.parasift.bench.report;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import org.parasift.train.report.internal.Html;
+import org.parasift.train.internal.html.Html;
 
 /** Escapes report text for HTML and Markdown. Backticks mark code. */
 final class Markup {

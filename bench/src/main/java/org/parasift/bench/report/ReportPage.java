@@ -8,7 +8,7 @@ import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
-import org.parasift.train.report.internal.Html;
+import org.parasift.train.internal.html.Html;
 
 /**
  * Lays out a benchmark report as Markdown or as one self-contained HTML file: the finding first, then the charts and tables,

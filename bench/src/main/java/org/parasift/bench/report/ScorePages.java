@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.parasift.bench.report.TableValue.Estimate;
-import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.internal.html.BarChart;
 
 /**
  * Derives headings, charts and findings for the reports whose JSON has only the tables. Their column names are released JSON

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.internal.html.BarChart;
 
 /** Lays out a speed {@link Report} with one section for each benchmark. Paired comparisons come first and give the finding; without them, the first section does. */
 public final class SpeedPage {

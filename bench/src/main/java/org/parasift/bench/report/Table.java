@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.parasift.bench.report.TableValue.Estimate;
-import org.parasift.train.report.internal.BarChart;
-import org.parasift.train.report.internal.Html;
+import org.parasift.train.internal.html.BarChart;
+import org.parasift.train.internal.html.Html;
 
 /**
  * One section of a report: a heading, an introduction, an optional chart and a table. Numeric columns are right-aligned.

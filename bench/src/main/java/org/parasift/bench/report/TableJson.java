@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.bench.report.TableValue.Estimate;
-import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.internal.html.BarChart;
 
 /**
  * Converts a {@link Table} to and from JSON. {@code rows} holds the values by column name. {@code display} lists only the

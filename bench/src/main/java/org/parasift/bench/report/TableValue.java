@@ -3,7 +3,7 @@ package org.parasift.bench.report;
 import java.util.Locale;
 import java.util.Optional;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.eval.Binomial;
+import org.parasift.train.internal.metrics.Binomial;
 
 /**
  * One cell of a {@link Table}.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.parasift.bench.report.TableValue.Estimate;
-import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.internal.html.BarChart;
 
 class TableChartTest {
     @Test

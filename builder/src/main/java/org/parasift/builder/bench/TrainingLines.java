@@ -24,14 +24,14 @@ import org.parasift.builder.examples.WrittenTexts;
 import org.parasift.builder.generators.LabelledText;
 import org.parasift.builder.network.NetworkTraining;
 import org.parasift.builder.settings.BuiltInSettings;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.hash.Clusters;
+import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.markup.JsonLines;
 
 /**
  * The real labelled English lines that train the built-in model, for training a baseline. Synthetic texts and web pages

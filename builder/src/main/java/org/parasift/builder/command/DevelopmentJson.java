@@ -10,7 +10,7 @@ import org.parasift.builder.development.DevelopmentComparison.Row;
 import org.parasift.builder.development.Metric;
 import org.parasift.builder.development.SetResult;
 import org.parasift.builder.development.SpeedComparison;
-import org.parasift.train.eval.PairedComparison.Difference;
+import org.parasift.train.internal.eval.PairedComparison.Difference;
 
 /** Converts a comparison on the development sets to JSON. Only the values under {@code speed} vary between runs. */
 final class DevelopmentJson {

@@ -11,8 +11,8 @@ import org.parasift.builder.development.SetResult.DamagedText;
 import org.parasift.builder.development.SpeedComparison;
 import org.parasift.builder.development.TrainingOverlap;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.eval.PairedComparison.Difference;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.eval.PairedComparison.Difference;
 
 /** Formats a comparison on the development sets for a terminal of 80 columns. */
 final class DevelopmentText {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.parasift.builder.examples.NewsExamples;
 import org.parasift.builder.examples.SourceTexts;
 import org.parasift.text.Article;
-import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.hash.Clusters;
 
 /**
  * The training data of a news model.

@@ -25,8 +25,8 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.markup.JsonLines;
 
 /**
  * Reads the training data of the built-in model. The folder must contain {@code articles-dev.csv}, {@code

@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import org.parasift.builder.examples.LabelTable;
 import org.parasift.builder.examples.NewsExamples;
 import org.parasift.builder.examples.NewsExamples.Source;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Hashes;
+import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.markup.JsonLines;
+import org.parasift.train.internal.markup.LabelledPage;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.markup.JsonLines;
-import org.parasift.train.markup.LabelledPage;
 
 /** Reads the training texts in languages other than English. None is from a site that results are reported on. */
 public final class OtherLanguageData {

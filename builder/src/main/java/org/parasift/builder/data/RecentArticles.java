@@ -18,11 +18,11 @@ import org.parasift.builder.examples.NewsExamples;
 import org.parasift.builder.examples.NewsExamples.Source;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.hash.Clusters;
+import org.parasift.train.internal.markup.JsonLines;
 
 /**
  * The labelled articles of {@value #FILE}, as various scrapers saved them. The training rows never include a site of

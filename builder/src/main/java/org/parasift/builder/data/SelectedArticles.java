@@ -18,7 +18,7 @@ import org.parasift.builder.examples.NewsExamples;
 import org.parasift.builder.examples.NewsExamples.Source;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /**
  * Reads the articles that were labelled because an earlier model found them hard. They train the model, but are not

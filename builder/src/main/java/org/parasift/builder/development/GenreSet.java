@@ -11,7 +11,7 @@ import org.parasift.builder.development.CleanedTexts.Damage;
 import org.parasift.builder.development.CleanedTexts.Text;
 import org.parasift.builder.measures.Retention;
 import org.parasift.builder.measures.StoryCounter.Counts;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** Unlabelled texts that are almost entirely story, with one result per genre. They are resampled by article. */
 record GenreSet(String file) implements GroupedSet<GenreSet.Story> {

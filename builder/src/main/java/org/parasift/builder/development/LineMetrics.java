@@ -12,7 +12,7 @@ import org.parasift.builder.measures.CleanedLine;
 import org.parasift.builder.measures.RemovalCounts;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.internal.eval.PairedComparison;
 
 /** Scores what cleaning does to labelled lines, with the topic filter off. */
 final class LineMetrics {

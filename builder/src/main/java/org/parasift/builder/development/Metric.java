@@ -1,9 +1,9 @@
 package org.parasift.builder.development;
 
 import java.util.List;
-import org.parasift.train.eval.PairedComparison;
-import org.parasift.train.eval.PairedComparison.Difference;
-import org.parasift.train.internal.statistics.PermutationTest;
+import org.parasift.train.internal.eval.PairedComparison;
+import org.parasift.train.internal.eval.PairedComparison.Difference;
+import org.parasift.train.internal.metrics.PermutationTest;
 
 /**
  * A metric of both models on one set.

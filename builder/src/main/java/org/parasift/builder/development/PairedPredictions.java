@@ -3,9 +3,9 @@ package org.parasift.builder.development;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.builder.data.NewsData;
-import org.parasift.train.corpus.SamplingUnits;
-import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.SamplingUnits;
+import org.parasift.train.internal.eval.PairedComparison;
 
 /** The decisions of both models for the same rows, as the labels {@code on-topic} (kept) and {@code spam} (dropped). */
 record PairedPredictions(List<Prediction> a, List<Prediction> b, SamplingUnits sites) {

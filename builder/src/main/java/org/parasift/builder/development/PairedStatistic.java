@@ -7,11 +7,10 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.builder.development.Metric.Kind;
-import org.parasift.train.eval.PairedComparison;
-import org.parasift.train.eval.PairedComparison.Difference;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.internal.statistics.Bootstrap;
-import org.parasift.train.internal.statistics.PermutationTest;
+import org.parasift.train.internal.eval.PairedComparison.Difference;
+import org.parasift.train.internal.metrics.Bootstrap;
+import org.parasift.train.internal.metrics.PermutationTest;
 
 /** A statistic of both models' results, which can be recomputed for resampled sites. */
 final class PairedStatistic<T> {
@@ -45,7 +44,7 @@ final class PairedStatistic<T> {
         this.statistic = statistic;
     }
 
-    /** Compares the models with the same two tests as {@link PairedComparison}. */
+    /** Compares the models with the same two tests as {@code PairedComparison}. */
     Metric compare(String name, Kind kind, long seed) {
         long differing = differingSites();
         Scores.Interval interval = differing == 0 ? new Scores.Interval(0, 0) : interval(seed);

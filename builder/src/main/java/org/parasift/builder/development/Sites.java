@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.internal.data.SamplingUnits;
 
 /** Groups articles by site for resampling. */
 final class Sites {

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import org.parasift.builder.measures.SplicedArticle;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /**
  * The story lines of labelled articles, with the headline and lead of another story inside. That story is from another

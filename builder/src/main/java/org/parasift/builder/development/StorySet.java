@@ -12,7 +12,7 @@ import org.parasift.builder.development.CleanedTexts.Text;
 import org.parasift.builder.measures.StoryCounter;
 import org.parasift.builder.measures.StoryCounter.Counts;
 import org.parasift.io.internal.data.Notices;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /**
  * Texts that are only story, so that every removed word is lost. They have no sites, and are resampled by {@code unit}.

@@ -16,7 +16,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /**
  * Articles and single paragraphs whose lines are in groups, such as {@code unrelated} and {@code digression}. They are

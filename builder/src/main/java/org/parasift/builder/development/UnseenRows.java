@@ -7,8 +7,8 @@ import java.util.Set;
 import org.parasift.builder.data.NewsData;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.data.SamplingUnits;
 
 /** The labelled rows of a set without near-duplicates of training articles, unless the whole set is training data. */
 record UnseenRows(Corpus corpus, TrainingOverlap overlap, SamplingUnits sites) {

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.hash.Hashes;
 
 /**
  * Model-written paragraphs of kinds that are rare in the labelled data. Each kind is a file with one paragraph per line, which

@@ -6,7 +6,7 @@ import java.util.function.ToDoubleFunction;
 import org.parasift.builder.examples.Kinds;
 import org.parasift.builder.synthetic.SyntheticDamage;
 import org.parasift.builder.synthetic.SyntheticLayouts;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.train.corpus.Example;
 
 /** Adapts the generators of whole English articles, {@link SyntheticLayouts} and {@link SyntheticDamage}. */

@@ -12,7 +12,7 @@ import org.parasift.builder.examples.Kinds;
 import org.parasift.builder.examples.Prose;
 import org.parasift.builder.examples.SyntheticParagraph;
 import org.parasift.builder.segments.Scraper;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** Prints the real captions of an English story with other credits: alone, doubled, or in a gallery. */
 final class Captions {

@@ -9,7 +9,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.parasift.builder.examples.SyntheticParagraph;
 import org.parasift.builder.segments.Scraper;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** A text that a generator is editing. It starts as the beginning of a real story, without boilerplate. */
 final class Draft {

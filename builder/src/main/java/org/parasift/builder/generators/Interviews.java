@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.parasift.builder.examples.Kinds;
 import org.parasift.builder.examples.SyntheticParagraph;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** Turns an English story into an interview. Its questions are worded like prompts, but each has an answer. */
 final class Interviews {

@@ -13,7 +13,7 @@ import org.parasift.builder.examples.Phrases;
 import org.parasift.builder.examples.Prose;
 import org.parasift.builder.examples.SyntheticParagraph;
 import org.parasift.builder.examples.WrittenTexts;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** Puts prompts, bylines and other notices anywhere in a story, so that their wording counts in every position. */
 final class Notices {

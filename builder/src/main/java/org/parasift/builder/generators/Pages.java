@@ -8,7 +8,7 @@ import org.parasift.builder.examples.Kinds;
 import org.parasift.builder.examples.Phrases;
 import org.parasift.builder.examples.SyntheticParagraph;
 import org.parasift.builder.segments.Scraper;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.features.internal.network.TextEncoder;
 
 /** Generates pages with little or no story, so that the network empties a page only if it has none. */

@@ -12,7 +12,7 @@ import org.parasift.builder.data.WrittenLine;
 import org.parasift.builder.examples.Kinds;
 import org.parasift.builder.examples.Prose;
 import org.parasift.builder.examples.SyntheticParagraph;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.train.internal.settings.Settings;
 
 /** Indexes the {@link Sources} by language. Immutable and thread-safe. */

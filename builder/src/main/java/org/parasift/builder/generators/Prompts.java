@@ -12,7 +12,7 @@ import org.parasift.builder.examples.Phrases;
 import org.parasift.builder.examples.Prose;
 import org.parasift.builder.examples.SyntheticParagraph;
 import org.parasift.builder.segments.Scraper;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** Puts English prompts and credits next to story text or into it, so that their wording alone does not remove that text. */
 final class Prompts {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.parasift.builder.examples.Prose;
 import org.parasift.builder.examples.SyntheticParagraph;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** Heads the sections of an English round-up or story with short names. Such names in a row are a menu. */
 final class Sections {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.parasift.builder.examples.Kinds;
 import org.parasift.builder.examples.Prose;
 import org.parasift.builder.examples.SyntheticParagraph;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 
 /** Puts a very short real sentence on the line of an English prompt. That line stays, and a prompt without one goes. */
 final class ShortSentences {

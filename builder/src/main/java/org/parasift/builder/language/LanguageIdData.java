@@ -14,15 +14,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.language.Samples;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.Samples;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.markup.JsonLines;
 
 /** The training samples of the language identifier, each about a sentence long. */
 public final class LanguageIdData {

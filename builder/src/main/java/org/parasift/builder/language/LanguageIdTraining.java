@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.parasift.classify.LanguageIdModel;
-import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.language.LanguageSection;
-import org.parasift.classify.internal.language.LearnedDetector;
-import org.parasift.classify.internal.language.SampleScorer;
-import org.parasift.classify.internal.multilabel.SparseWeights;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageSection;
+import org.parasift.classify.internal.parts.language.LearnedDetector;
+import org.parasift.classify.internal.parts.language.SampleScorer;
+import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Orders;
 import org.parasift.features.Weighting;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.fit.BinaryRelevance;
-import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.BinaryRelevance;
+import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 
 /** Trains the language identifier: one linear SVM per language, through Tribuo. The same data and seed give the same bytes. */

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.builder.examples.LabelTable;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.site.SiteNames;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** The labels of one site, and a random sample of its articles that includes the labelled ones, in file order. */
 public record LabelledSite(String name, List<SiteArticle> articles, List<Label> labels) {

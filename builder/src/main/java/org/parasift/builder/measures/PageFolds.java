@@ -2,7 +2,7 @@ package org.parasift.builder.measures;
 
 import java.util.List;
 import org.parasift.io.internal.markup.HtmlText;
-import org.parasift.train.markup.LabelledPage;
+import org.parasift.train.internal.markup.LabelledPage;
 
 /** Divides the sites of the labelled web pages into cross-validation folds. */
 public final class PageFolds {

@@ -1,7 +1,7 @@
 package org.parasift.builder.measures;
 
-import org.parasift.train.markup.LabelledPage;
-import org.parasift.train.markup.WordGrams.Score;
+import org.parasift.train.internal.markup.LabelledPage;
+import org.parasift.train.internal.markup.WordGrams.Score;
 
 /**
  * The word 4-gram scores of the text that was extracted from a page.

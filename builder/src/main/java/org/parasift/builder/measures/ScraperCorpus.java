@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** Pages with their ground truth, and the text that each scraper extracted from them. */
 public final class ScraperCorpus {

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.parasift.builder.topic.TopicData;
+import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.topic.TopicArticle;
-import org.parasift.train.markup.JsonLines;
 
 /** Selects the articles of a development set for the topic by how they were drawn. */
 public enum TopicDraw {

@@ -3,8 +3,8 @@ package org.parasift.builder.network;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.parasift.classify.internal.network.Dense;
-import org.parasift.classify.internal.network.Layers;
+import org.parasift.classify.internal.parts.network.Dense;
+import org.parasift.classify.internal.parts.network.Layers;
 
 /** Updates dense layers by AdamW (Loshchilov and Hutter 2019), after clipping the gradient to length 1. */
 final class Adam {

@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import org.parasift.classify.internal.network.Dense;
-import org.parasift.classify.internal.network.ForwardPass;
-import org.parasift.classify.internal.network.Layers;
-import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.network.RowProducts;
-import org.parasift.classify.internal.network.Window;
+import org.parasift.classify.internal.parts.network.Dense;
+import org.parasift.classify.internal.parts.network.ForwardPass;
+import org.parasift.classify.internal.parts.network.Layers;
+import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.parts.network.RowProducts;
+import org.parasift.classify.internal.parts.network.Window;
 
 /** Computes the gradients for the last run of a {@link ForwardPass}, by backpropagation. Owned by one thread. */
 final class BackwardPass {

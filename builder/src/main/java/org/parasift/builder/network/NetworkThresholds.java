@@ -13,18 +13,18 @@ import java.util.stream.DoubleStream;
 import org.parasift.builder.examples.NewsExamples;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.internal.network.Dense;
-import org.parasift.classify.internal.network.ForwardPass;
-import org.parasift.classify.internal.network.Layers;
-import org.parasift.classify.internal.network.Network;
-import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.template.TemplateThresholds;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.parts.network.Dense;
+import org.parasift.classify.internal.parts.network.ForwardPass;
+import org.parasift.classify.internal.parts.network.Layers;
+import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.parts.template.TemplateThresholds;
 import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.network.RowSum;
-import org.parasift.train.fit.PlattScaling;
-import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.solver.PlattScaling;
 
 /** The calibration, thresholds and offsets of a network, selected on drawn articles of sites that it has not seen. */
 record NetworkThresholds(

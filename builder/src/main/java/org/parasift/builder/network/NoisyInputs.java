@@ -2,8 +2,8 @@ package org.parasift.builder.network;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import org.parasift.classify.internal.network.ForwardPass;
-import org.parasift.classify.internal.network.Window;
+import org.parasift.classify.internal.parts.network.ForwardPass;
+import org.parasift.classify.internal.parts.network.Window;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
 import org.parasift.train.internal.settings.Settings;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.parasift.classify.internal.network.RowProducts;
+import org.parasift.classify.internal.parts.network.RowProducts;
 import org.parasift.features.Idf;
 import org.parasift.features.KeyTable;
 import org.parasift.features.VectorTable;

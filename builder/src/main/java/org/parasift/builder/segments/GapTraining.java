@@ -8,14 +8,14 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.builder.segments.LabelledLines.Label;
 import org.parasift.classify.TextScores;
-import org.parasift.classify.internal.segmenter.GapFeatures;
-import org.parasift.classify.internal.segmenter.GapModel;
-import org.parasift.classify.internal.segmenter.Words;
-import org.parasift.classify.internal.weights.WeightChanges;
+import org.parasift.classify.internal.math.weights.WeightChanges;
+import org.parasift.classify.internal.parts.segmenter.GapFeatures;
+import org.parasift.classify.internal.parts.segmenter.GapModel;
+import org.parasift.classify.internal.parts.segmenter.Words;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
-import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.TextScoreFitter;
 import org.parasift.train.internal.settings.Settings;
 
 /** Trains the {@link GapModel} on flattened articles. */

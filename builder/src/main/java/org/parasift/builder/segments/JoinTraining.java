@@ -2,13 +2,13 @@ package org.parasift.builder.segments;
 
 import java.util.SplittableRandom;
 import org.parasift.classify.Trees;
-import org.parasift.classify.internal.segmenter.GapModel;
-import org.parasift.classify.internal.segmenter.JoinFeatures;
-import org.parasift.classify.internal.text.Layout;
-import org.parasift.classify.internal.text.TextLines;
+import org.parasift.classify.internal.parts.segmenter.GapModel;
+import org.parasift.classify.internal.parts.segmenter.JoinFeatures;
+import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.classify.internal.text.lines.TextLines;
 import org.parasift.text.Article;
-import org.parasift.train.fit.ColumnTable;
-import org.parasift.train.fit.TreeFitter;
+import org.parasift.train.internal.fit.ColumnTable;
+import org.parasift.train.internal.fit.TreeFitter;
 import org.parasift.train.internal.settings.Settings;
 
 /** Trains the trees that decide whether a line continues on the next. */

@@ -2,7 +2,7 @@ package org.parasift.builder.segments;
 
 import java.util.BitSet;
 import org.parasift.builder.segments.LabelledLines.Label;
-import org.parasift.classify.internal.text.LineEnds;
+import org.parasift.classify.internal.text.lines.LineEnds;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

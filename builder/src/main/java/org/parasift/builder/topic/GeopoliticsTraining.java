@@ -8,10 +8,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.TopicModel;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.features.VectorTable;
 import org.parasift.io.internal.data.Resources;
-import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.topic.LanguageTransfer;
 import org.parasift.train.internal.topic.SubwordTraining;
@@ -31,7 +30,7 @@ import org.parasift.train.internal.topic.WordTraining;
 public final class GeopoliticsTraining {
     private GeopoliticsTraining() {}
 
-    /** Trains the model; throws {@link TooFewRowsException} unless both classes are present. */
+    /** Trains the model; throws {@code TooFewRowsException} unless both classes are present. */
     public static TopicModel fit(List<TopicArticle> articles, Settings settings) {
         TopicTraining.requireBothClasses(articles);
         List<TopicArticle> english =

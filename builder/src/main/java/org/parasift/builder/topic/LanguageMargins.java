@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.language.LanguageGroup;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageGroup;
 import org.parasift.train.internal.settings.Settings;
 
 /**

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.parasift.builder.examples.SubjectTable;
-import org.parasift.classify.internal.topic.PersianSpelling;
+import org.parasift.classify.internal.parts.topic.PersianSpelling;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
-import org.parasift.train.markup.JsonLines;
 
 /** Articles with topic labels, in file order, and the SHA-256 of each file that was read. */
 public record TopicData(List<TopicArticle> articles, SortedMap<String, String> hashes) {

@@ -21,7 +21,7 @@ import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SegmentModel;
-import org.parasift.train.fit.Fitter;
+import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.settings.Settings;
 
 /** Runs the {@linkplain Stage stages} of the built-in model and assembles it. A cached stage reads no data. */

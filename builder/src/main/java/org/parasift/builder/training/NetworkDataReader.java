@@ -31,13 +31,13 @@ import org.parasift.builder.generators.Sources;
 import org.parasift.builder.generators.Story;
 import org.parasift.builder.network.NetworkData;
 import org.parasift.classify.LanguageIdModel;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.markup.JsonLines;
 
 /** Collects the texts that train a network. None is from a site of the test sets. */
 final class NetworkDataReader {

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import org.parasift.builder.data.NewsData;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sketches;
 import org.parasift.train.eval.Evaluation;
-import org.parasift.train.fit.Fitter;
+import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.hash.Sketches;
 
 /** Writes down what a news model was trained on. */
 final class NewsManifest {

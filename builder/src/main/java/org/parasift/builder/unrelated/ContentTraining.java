@@ -10,16 +10,16 @@ import java.util.stream.IntStream;
 import org.parasift.builder.unrelated.Text.Kind;
 import org.parasift.builder.unrelated.Text.Line;
 import org.parasift.builder.unrelated.Text.Subject;
-import org.parasift.classify.internal.unrelated.Content;
-import org.parasift.classify.internal.unrelated.ContentWeights;
-import org.parasift.classify.internal.unrelated.ParagraphWords;
+import org.parasift.classify.internal.parts.unrelated.Content;
+import org.parasift.classify.internal.parts.unrelated.ContentWeights;
+import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
 import org.parasift.features.Page;
 import org.parasift.features.VectorTable;
 import org.parasift.features.internal.network.Cosines;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.fit.TwoClassRegression;
+import org.parasift.train.internal.fit.TwoClassRegression;
 import org.parasift.train.internal.settings.Settings;
 
 /**

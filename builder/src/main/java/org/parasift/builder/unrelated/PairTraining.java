@@ -8,12 +8,12 @@ import java.util.function.Predicate;
 import org.parasift.builder.unrelated.Text.Kind;
 import org.parasift.builder.unrelated.Text.Line;
 import org.parasift.builder.unrelated.Text.Subject;
-import org.parasift.classify.internal.unrelated.WordPairs;
-import org.parasift.classify.internal.unrelated.Wording;
-import org.parasift.classify.internal.unrelated.WordingWeights;
+import org.parasift.classify.internal.parts.unrelated.WordPairs;
+import org.parasift.classify.internal.parts.unrelated.Wording;
+import org.parasift.classify.internal.parts.unrelated.WordingWeights;
 import org.parasift.features.Page;
 import org.parasift.token.Tokenizer;
-import org.parasift.train.fit.TwoClassRegression;
+import org.parasift.train.internal.fit.TwoClassRegression;
 import org.parasift.train.internal.settings.Settings;
 
 /**

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import org.parasift.classify.internal.unrelated.ContentWeights;
-import org.parasift.classify.internal.unrelated.Evidence;
-import org.parasift.classify.internal.unrelated.Inputs;
-import org.parasift.classify.internal.unrelated.Regression;
+import org.parasift.classify.internal.parts.unrelated.ContentWeights;
+import org.parasift.classify.internal.parts.unrelated.Evidence;
+import org.parasift.classify.internal.parts.unrelated.Inputs;
+import org.parasift.classify.internal.parts.unrelated.Regression;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.fit.LogisticRegression;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.tribuo.internal.LogisticRegression;
 
 /** Fits a {@link Regression} with Tribuo's LibLinear trainer, on standardized inputs. */
 final class RegressionTraining {

@@ -3,10 +3,10 @@ package org.parasift.builder.unrelated;
 import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.unrelated.Evidence;
-import org.parasift.classify.internal.unrelated.Inputs;
-import org.parasift.classify.internal.unrelated.Regression;
-import org.parasift.classify.internal.unrelated.Regressions;
+import org.parasift.classify.internal.parts.unrelated.Evidence;
+import org.parasift.classify.internal.parts.unrelated.Inputs;
+import org.parasift.classify.internal.parts.unrelated.Regression;
+import org.parasift.classify.internal.parts.unrelated.Regressions;
 import org.parasift.train.internal.settings.Settings;
 
 /** Fits the regressions for single paragraphs in English, or in the other languages. */

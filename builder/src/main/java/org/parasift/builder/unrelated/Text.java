@@ -2,7 +2,7 @@ package org.parasift.builder.unrelated;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.text.Article;
 
 /**

@@ -11,9 +11,9 @@ import org.parasift.builder.unrelated.Text.Kind;
 import org.parasift.builder.unrelated.Text.Line;
 import org.parasift.builder.unrelated.Text.Source;
 import org.parasift.builder.unrelated.Text.Subject;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** Reads the files that only this pass needs, records their hashes, and throws {@link InputException} if one is malformed. */
 final class TextFiles {

@@ -26,7 +26,7 @@ import org.parasift.builder.unrelated.Text.Source;
 import org.parasift.builder.unrelated.Text.Subject;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.settings.Settings;

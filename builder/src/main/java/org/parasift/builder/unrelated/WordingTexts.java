@@ -20,7 +20,7 @@ import org.parasift.builder.unrelated.Text.Kind;
 import org.parasift.builder.unrelated.Text.Line;
 import org.parasift.builder.unrelated.Text.Source;
 import org.parasift.builder.unrelated.Text.Subject;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;

@@ -34,8 +34,8 @@ import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.cli.command.ExitCode;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.hash.Hashes;
 
 /** Runs {@code compare --development} on synthetic data, with two linear models whose errors are known. */
 @Tag("slow")

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.internal.network.ForwardPass;
-import org.parasift.classify.internal.network.Layers;
-import org.parasift.classify.internal.network.Output;
-import org.parasift.classify.internal.network.RowProducts;
+import org.parasift.classify.internal.parts.network.ForwardPass;
+import org.parasift.classify.internal.parts.network.Layers;
+import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.parts.network.RowProducts;
 
 /** Compares every derivative with a difference quotient. The loss is a random linear function of all outputs. */
 class BackwardPassTest {

@@ -15,7 +15,7 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.network.Network;
+import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.train.internal.settings.Settings;
 

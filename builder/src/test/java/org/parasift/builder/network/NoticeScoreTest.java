@@ -16,10 +16,10 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.network.ForwardPass;
-import org.parasift.classify.internal.network.Layers;
-import org.parasift.classify.internal.network.Network;
-import org.parasift.classify.internal.network.Output;
+import org.parasift.classify.internal.parts.network.ForwardPass;
+import org.parasift.classify.internal.parts.network.Layers;
+import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.train.internal.settings.Settings;
 

@@ -11,7 +11,7 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;

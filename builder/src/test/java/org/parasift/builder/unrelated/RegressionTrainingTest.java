@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.builder.settings.BuiltInSettings;
-import org.parasift.classify.internal.unrelated.Evidence;
-import org.parasift.classify.internal.unrelated.Inputs;
-import org.parasift.classify.internal.unrelated.Regression;
+import org.parasift.classify.internal.parts.unrelated.Evidence;
+import org.parasift.classify.internal.parts.unrelated.Inputs;
+import org.parasift.classify.internal.parts.unrelated.Regression;
 
 class RegressionTrainingTest {
     @ParameterizedTest

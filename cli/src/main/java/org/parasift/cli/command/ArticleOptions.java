@@ -2,7 +2,7 @@ package org.parasift.cli.command;
 
 import java.util.Map;
 import org.parasift.classify.Model;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.train.TrainRun;
 import picocli.CommandLine.Option;
 
@@ -40,7 +40,7 @@ public class ArticleOptions extends ReadingOptions {
     }
 
     @Override
-    public ReadOptions readOptions() {
+    public ReadSettings readOptions() {
         return super.readOptions().withId(id).withWhole(whole).withWholeRecords(wholeRecords);
     }
 }

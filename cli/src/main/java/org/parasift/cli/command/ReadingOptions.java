@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Field;
+import org.parasift.io.internal.document.ReadSettings;
 import picocli.CommandLine.Option;
 
 /**
@@ -78,11 +78,11 @@ public class ReadingOptions implements Serializable {
             description = "Maximum decompressed size of a record (default: 256m, or 1/32 of the heap if that is"
                     + " smaller). Classifying a text needs about 100 times its size in heap; a record that exceeds"
                     + " the heap fails alone.")
-    public long largestRecord = ReadOptions.DEFAULT.largestRecord();
+    public long largestRecord = ReadSettings.DEFAULT.largestRecord();
 
     /** Returns the options for reading articles. */
-    public ReadOptions readOptions() {
-        return (article == null ? ReadOptions.DEFAULT : ReadOptions.DEFAULT.withArticle(article))
+    public ReadSettings readOptions() {
+        return (article == null ? ReadSettings.DEFAULT : ReadSettings.DEFAULT.withArticle(article))
                 .withFormat(from)
                 .withLenient(lenient)
                 .withParagraph(paragraph())

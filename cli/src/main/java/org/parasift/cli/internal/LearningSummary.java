@@ -2,7 +2,7 @@ package org.parasift.cli.internal;
 
 import org.parasift.classify.Template;
 import org.parasift.classify.TemplateLearner;
-import org.parasift.classify.internal.template.LineCounts;
+import org.parasift.classify.internal.parts.template.LineCounts;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.numerals.NumberFormats;
 

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Article;
 
 /** A uniform, deterministic sample of a stream of articles (reservoir sampling). */
 public final class ArticleSample {
     private final int limit;
-    private final Function<Document.Text, String> site;
+    private final Function<InputDocument.Text, String> site;
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<Numbered> drawn = new ArrayList<>();
     private long seen;
@@ -22,12 +22,12 @@ public final class ArticleSample {
     private record Numbered(long number, Labelling.Source source) {}
 
     /** Creates a sample whose articles get their sites from a function. */
-    public ArticleSample(int limit, Function<Document.Text, String> site) {
+    public ArticleSample(int limit, Function<InputDocument.Text, String> site) {
         this.limit = limit;
         this.site = site;
     }
 
-    public void add(Document.Text document) {
+    public void add(InputDocument.Text document) {
         long place = seen < limit ? seen : random.nextLong(seen + 1);
         if (place < limit) {
             Numbered one = new Numbered(seen, source(document));
@@ -63,7 +63,7 @@ public final class ArticleSample {
         return named.values();
     }
 
-    private Labelling.Source source(Document.Text document) {
+    private Labelling.Source source(InputDocument.Text document) {
         Article own = document.article();
         String name = document.origin().folder() + document.id();
         return new Labelling.Source(

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.hash.Sketches;
 
 /**
  * The articles being labelled and their labels. Every change is saved to the {@link LabelFile} before the method

@@ -14,13 +14,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
-import org.parasift.train.adapt.DecisionChange;
-import org.parasift.train.adapt.LabellingOrder;
-import org.parasift.train.adapt.LatestEffect;
-import org.parasift.train.adapt.SiteAdapter;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.adapt.DecisionChange;
+import org.parasift.train.internal.adapt.LabellingOrder;
+import org.parasift.train.internal.adapt.LatestEffect;
+import org.parasift.train.internal.adapt.SiteAdapter;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 
 /** Adapts the model in the background as labels arrive. Of the requests made while it is busy, only the last is run. Thread-safe. */

@@ -13,8 +13,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
-import org.parasift.train.report.Context;
-import org.parasift.train.report.Wording;
+import org.parasift.train.internal.report.Context;
+import org.parasift.train.internal.report.Wording;
 
 /** A model's suggested labels for the paragraphs of an article, with brief reasons. */
 final class Suggestions {

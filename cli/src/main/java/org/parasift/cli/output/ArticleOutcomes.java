@@ -7,8 +7,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
 
@@ -50,8 +50,8 @@ public final class ArticleOutcomes {
     }
 
     /** Notes a web page that loses many articles because it is read as one. Call it in input order. */
-    public synchronized void checkPage(Document.Text text, CleanedArticle result) {
-        Document.Origin origin = text.origin();
+    public synchronized void checkPage(InputDocument.Text text, CleanedArticle result) {
+        InputDocument.Origin origin = text.origin();
         if (origin.markup()
                 .filter(page -> page.article().equals(result.original()) && page.losesArticles(result::isRemoved))
                 .isPresent()) {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.ModelSelection;
-import org.parasift.train.ModelSelection.Candidate;
 import org.parasift.train.eval.Decisions;
+import org.parasift.train.internal.result.ModelSelection;
+import org.parasift.train.internal.result.ModelSelection.Candidate;
 
 /**
  * Formats the held-out scores of the models that a fine-tuning run compared.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.internal.eval.PairedComparison;
 import org.parasift.train.internal.tuning.StoryLoss;
 
 /** Formats the comparison of two models. */

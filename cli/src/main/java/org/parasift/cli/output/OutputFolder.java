@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Set;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.file.InputPermissions;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.document.InputDocument;
 
 /** An output folder with one file per record. Each file appears only when it is complete. */
 public final class OutputFolder implements AutoCloseable {
@@ -56,10 +56,11 @@ public final class OutputFolder implements AutoCloseable {
     }
 
     /** Returns a record's path in the folder: its input subfolder, and a name based on its id. */
-    public String name(Document document) {
-        String where = document instanceof Document.Text text ? text.origin().folder() : "";
+    public String name(InputDocument document) {
+        String where =
+                document instanceof InputDocument.Text text ? text.origin().folder() : "";
         StringBuilder name = new StringBuilder();
-        String id = document instanceof Document.Text text ? idInFolder(text) : document.id();
+        String id = document instanceof InputDocument.Text text ? idInFolder(text) : document.id();
         // An id may be a URL, so characters that are invalid in file names are replaced.
         id.codePoints()
                 .limit(LONGEST)
@@ -68,7 +69,7 @@ public final class OutputFolder implements AutoCloseable {
     }
 
     /** The id of an article from an HTML or Word export starts with its folder, which the file name need not repeat. */
-    private static String idInFolder(Document.Text text) {
+    private static String idInFolder(InputDocument.Text text) {
         String folder = text.origin().folder();
         return switch (text.origin().format()) {
             case HTML, MHTML, DOCX -> text.id().startsWith(folder) ? text.id().substring(folder.length()) : text.id();

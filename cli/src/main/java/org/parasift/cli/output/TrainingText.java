@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.settings.DropLabelRequirement;
+import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
@@ -17,7 +17,7 @@ import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.run.RunDetails;
 import org.parasift.train.internal.tuning.CleaningLabels;
 

@@ -9,7 +9,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
-import org.parasift.train.eval.Tuning;
+import org.parasift.train.internal.eval.Tuning;
 
 /** Formats the result of {@code parasift tune}. */
 public final class TuningText {

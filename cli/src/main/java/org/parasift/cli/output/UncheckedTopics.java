@@ -9,7 +9,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Counts the articles that the topic filter did not check, by cause. Not thread-safe. */

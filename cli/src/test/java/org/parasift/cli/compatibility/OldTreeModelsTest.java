@@ -18,8 +18,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.cli.Run;
 import org.parasift.train.Training;
-import org.parasift.train.adapt.SiteAdapter;
-import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.adapt.SiteAdapter;
+import org.parasift.train.internal.finetune.FineTuner;
 
 /** Old tree models still clean, but nothing learns with them. */
 class OldTreeModelsTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 
 class OutputFolderTest {
     @TempDir
@@ -33,8 +33,8 @@ class OutputFolderTest {
     void longIdsThatBeginAlikeHaveNamesOfTheirOwn() throws IOException {
         String address = "https://news.example/" + "world/".repeat(30);
         try (OutputFolder out = OutputFolder.open(folder, ".txt")) {
-            assertThat(out.name(new Document.Failed(address + "1", "")))
-                    .isNotEqualTo(out.name(new Document.Failed(address + "2", "")))
+            assertThat(out.name(new InputDocument.Failed(address + "1", "")))
+                    .isNotEqualTo(out.name(new InputDocument.Failed(address + "2", "")))
                     .hasSizeLessThan(100);
         }
     }
@@ -43,8 +43,8 @@ class OutputFolderTest {
     @ValueSource(strings = {"दिन", "ข่าว", "می\u200Cرود", "cafe\u0301", "𠮷田"})
     void marksAndRareLettersStayInAName(String id) throws IOException {
         try (OutputFolder out = OutputFolder.open(folder, ".txt")) {
-            assertThat(out.name(new Document.Failed(id + "/1", ""))).isEqualTo(id + "_1.txt");
-            String shortened = out.name(new Document.Failed("x" + id.repeat(100), ""));
+            assertThat(out.name(new InputDocument.Failed(id + "/1", ""))).isEqualTo(id + "_1.txt");
+            String shortened = out.name(new InputDocument.Failed("x" + id.repeat(100), ""));
             assertThat(StandardCharsets.UTF_8.newEncoder().canEncode(shortened)).isTrue();
             assertThat(shortened.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(240);
         }

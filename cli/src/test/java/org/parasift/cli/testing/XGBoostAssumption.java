@@ -1,7 +1,7 @@
 package org.parasift.cli.testing;
 
 import org.junit.jupiter.api.Assumptions;
-import org.parasift.train.internal.xgboost.XGBoostLibrary;
+import org.parasift.train.internal.tribuo.XGBoostLibrary;
 
 /** Guards tests that train trees. */
 public final class XGBoostAssumption {

@@ -4,8 +4,8 @@ import java.util.function.BiFunction;
 import org.parasift.classify.CleanedArticle;
 
 /**
- * The headings, lists, tables, links and other markup of a record that was read {@linkplain ReadOptions#withMarkdown for
- * Markdown}. {@link Document.Text#cleanedText} applies it. Immutable and thread-safe.
+ * The headings, lists, tables, links and other markup of a record that was read for
+ * Markdown. {@code InputDocument.Text.cleanedText} applies it. Immutable and thread-safe.
  */
 public final class PageStructure {
     private final BiFunction<CleanedArticle, String, String> renderer;
@@ -19,7 +19,7 @@ public final class PageStructure {
         this.renderer = renderer;
     }
 
-    String toMarkdown(CleanedArticle result, String address) {
+    public String toMarkdown(CleanedArticle result, String address) {
         return renderer.apply(result, address);
     }
 }

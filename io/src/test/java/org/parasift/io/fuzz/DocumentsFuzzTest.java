@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** Each record yields an article or an error, regardless of how the stream is chunked. */
 class DocumentsFuzzTest {
@@ -32,7 +32,7 @@ class DocumentsFuzzTest {
     }
 
     private static String read(InputStream in, Optional<Format> format, int size) throws IOException {
-        ReadOptions options = ReadOptions.DEFAULT
+        ReadSettings options = ReadSettings.DEFAULT
                 .withFormat(format.orElse(null))
                 .withLenient(size % 2 == 0)
                 .withArticle(size % 3 == 0 ? "" : "article")
@@ -40,9 +40,9 @@ class DocumentsFuzzTest {
                 .withLargestRecord(1 << 12);
         StringBuilder all = new StringBuilder();
         int records = 0;
-        try (Documents documents = Documents.open(List.of(Documents.STANDARD_INPUT), options, in)) {
+        try (InputDocuments documents = InputDocuments.open(List.of(InputDocuments.STANDARD_INPUT), options, in)) {
             while (documents.hasNext()) {
-                Document document = documents.next();
+                InputDocument document = documents.next();
                 all.append(document).append('\n');
                 if (++records > size + 1) {
                     throw new AssertionError(records + " records of " + size + " bytes");

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.text.ArticleSite;
+import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.internal.data.Site;
 import org.parasift.text.Article;
 

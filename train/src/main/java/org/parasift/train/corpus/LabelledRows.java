@@ -14,8 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.parasift.classify.internal.text.ArticleSite;
-import org.parasift.io.document.Document;
+import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.ArticleRows;
 import org.parasift.io.internal.data.DataReader;
@@ -29,6 +28,7 @@ import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -212,9 +212,9 @@ final class LabelledRows {
 
     /** Finds the title and site of the last record with the code that cleaning uses. */
     private Example.Metadata metadata(String id, DataReader reader, Optional<JsonObject> json) {
-        Document.Origin origin = new Document.Origin(file, "", Format.CSV, false, "", json)
+        InputDocument.Origin origin = new InputDocument.Origin(file, "", Format.CSV, false, "", json)
                 .withRows(reader.row().stream().toList(), List.of());
-        Document.Text document = new Document.Text(id, NO_TEXT, origin);
+        InputDocument.Text document = new InputDocument.Text(id, NO_TEXT, origin);
         ArticleSite site = ArticleSite.of(document.templateSiteSupplier());
         return new Example.Metadata(document.title(), site.format());
     }

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.text.Article;
+import org.parasift.train.internal.hash.Clusters;
+import org.parasift.train.internal.hash.Shingles;
 
 /**
  * Cross-validation folds. An article and its near-duplicates always share a fold, so a model is never tested on text
@@ -55,7 +57,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
     }
 
     /** Returns the first article of each article's cluster, ignoring recurring lines. */
-    static int[] stories(Corpus corpus) {
+    public static int[] stories(Corpus corpus) {
         Map<String, Integer> articles = new HashMap<>();
         for (Article article : corpus.articles()) {
             lines(article).distinct().forEach(line -> articles.merge(line, 1, Integer::sum));
@@ -88,7 +90,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
     }
 
     /** Returns the first article of each article's site. Sites that share a cluster are merged. */
-    static int[] sites(Corpus corpus, int[] cluster) {
+    public static int[] sites(Corpus corpus, int[] cluster) {
         Map<String, String> siteOf = new HashMap<>();
         corpus.examples().forEach(row -> siteOf.putIfAbsent(row.article().id(), row.site()));
         Map<String, Integer> firstOfSite = new HashMap<>();

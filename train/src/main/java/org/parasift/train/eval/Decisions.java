@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.train.internal.metrics.ConfusionMatrix;
 
 /**
  * Counts the decisions of a policy on rows labelled {@code spam} or one other label: the rows dropped and marked for

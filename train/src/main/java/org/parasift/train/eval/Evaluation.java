@@ -22,7 +22,10 @@ import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.corpus.Sketches;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.ScoresJson;
+import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.metrics.Baselines;
 
 /**
  * The scores of a classifier and of the baselines on the same labelled rows.

@@ -8,8 +8,12 @@ import java.util.TreeMap;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
-import org.parasift.train.eval.ExactBounds.Range;
-import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.internal.metrics.Bootstrap;
+import org.parasift.train.internal.metrics.ConfusionMatrix;
+import org.parasift.train.internal.metrics.ExactBounds;
+import org.parasift.train.internal.metrics.ExactBounds.Range;
+import org.parasift.train.internal.metrics.PredictionTable;
+import org.parasift.train.internal.metrics.WeightedMetrics;
 
 /**
  * Selects the metrics that get intervals. The choice does not affect any interval's value. An interval comes from the

@@ -42,7 +42,7 @@ public record Prediction(
                 fixed || override < 0 ? actual : Decision.DROP);
     }
 
-    static List<Example> examples(List<Prediction> predictions) {
+    public static List<Example> examples(List<Prediction> predictions) {
         return predictions.stream().map(Prediction::example).toList();
     }
 

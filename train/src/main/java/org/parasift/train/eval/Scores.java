@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.train.internal.metrics.ConfusionMatrix;
+import org.parasift.train.internal.metrics.PredictionTable;
+import org.parasift.train.internal.metrics.WeightedMetrics;
 
 /**
  * The metrics of a set of predictions.

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.parasift.classify.Link;
+import org.parasift.train.internal.solver.LinearFit;
+import org.parasift.train.internal.tribuo.MatrixDataset;
 import org.tribuo.Example;
 import org.tribuo.Excuse;
 import org.tribuo.Feature;
@@ -57,7 +59,7 @@ public final class SolverModel extends Model<Label> {
         this.features = features;
     }
 
-    LinearFit fit() {
+    public LinearFit fit() {
         return fit;
     }
 

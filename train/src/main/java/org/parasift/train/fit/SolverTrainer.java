@@ -7,6 +7,15 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.train.internal.solver.FeatureMatrix;
+import org.parasift.train.internal.solver.LibLinearTrainer;
+import org.parasift.train.internal.solver.LinearFit;
+import org.parasift.train.internal.solver.LogisticTrainer;
+import org.parasift.train.internal.solver.NaiveBayesTrainer;
+import org.parasift.train.internal.solver.OneVsRest;
+import org.parasift.train.internal.solver.PlattScaledTrainer;
+import org.parasift.train.internal.solver.SolverMatrix;
+import org.parasift.train.internal.tribuo.MatrixDataset;
 import org.tribuo.Dataset;
 import org.tribuo.ImmutableFeatureMap;
 import org.tribuo.Trainer;
@@ -49,7 +58,7 @@ public final class SolverTrainer implements Trainer<Label> {
      * Creates a trainer for many data sets that have the same features and different labels. An SVM then gives raw
      * margins, because the caller calibrates all its models together.
      */
-    static SolverTrainer sharing(SolverMatrix features, TrainerSpec solver, long seed) {
+    public static SolverTrainer sharing(SolverMatrix features, TrainerSpec solver, long seed) {
         SolverTrainer trainer = new SolverTrainer(solver, seed);
         trainer.sharedFeatures = features;
         return trainer;

@@ -19,7 +19,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import libsvm.svm;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.xgboost.XGBoostLibrary;
+import org.parasift.train.internal.tribuo.Provenances;
+import org.parasift.train.internal.tribuo.XGBoostLibrary;
 import org.tribuo.Dataset;
 import org.tribuo.Model;
 import org.tribuo.Trainer;
@@ -206,12 +207,12 @@ public final class TrainerConfig {
     }
 
     /** Returns the trainer for inspection; it is never used for training. */
-    Trainer<Label> prototype() {
+    public Trainer<Label> prototype() {
         return prototype;
     }
 
     /** Returns the error for a trained model that a {@code .psm} file cannot represent. */
-    InputException notExportable(String cause) {
+    public InputException notExportable(String cause) {
         return invalid(
                 file,
                 "cannot export the model to .psm: " + cause,

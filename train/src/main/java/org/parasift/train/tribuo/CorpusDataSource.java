@@ -21,7 +21,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
-import org.parasift.train.tribuo.internal.names.FeatureAliases;
+import org.parasift.train.internal.tribuo.FeatureAliases;
 import org.tribuo.DataSource;
 import org.tribuo.Example;
 import org.tribuo.Feature;

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.text.Article;
 
-class CorpusReaderTest {
-    static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
+public class CorpusReaderTest {
+    public static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
 
     @TempDir
     Path folder;

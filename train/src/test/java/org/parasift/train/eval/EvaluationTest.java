@@ -21,6 +21,8 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.metrics.Baselines;
+import org.parasift.train.internal.metrics.Binomial;
 
 class EvaluationTest {
     private static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");

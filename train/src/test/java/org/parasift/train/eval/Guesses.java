@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.data.SamplingUnits;
 
 /** Predictions by hand: a line is {@code ARTICLE LABEL P(spam)}. */
-final class Guesses {
-    static final List<String> LABELS = List.of("on-topic", "spam");
+public final class Guesses {
+    public static final List<String> LABELS = List.of("on-topic", "spam");
 
     private Guesses() {}
 
-    static List<Prediction> of(String... lines) {
+    public static List<Prediction> of(String... lines) {
         List<Prediction> predictions = new ArrayList<>();
         for (int i = 0; i < lines.length; i++) {
             String[] words = lines[i].split(" ", -1);
@@ -25,14 +25,14 @@ final class Guesses {
     }
 
     /** Makes each article its own sampling unit. */
-    static SamplingUnits articles(List<Prediction> rows) {
+    public static SamplingUnits articles(List<Prediction> rows) {
         Map<String, Integer> unitOf = new HashMap<>();
         rows.forEach(row -> unitOf.putIfAbsent(row.example().article().id(), unitOf.size()));
         return new SamplingUnits("article", unitOf);
     }
 
     /** So many texts of their own. */
-    static List<Prediction> texts(int count, String label, double spam) {
+    public static List<Prediction> texts(int count, String label, double spam) {
         List<Prediction> predictions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             predictions.add(row(label + spam + "-" + i, label, spam, i));
@@ -41,7 +41,7 @@ final class Guesses {
     }
 
     @SafeVarargs
-    static List<Prediction> all(List<Prediction>... parts) {
+    public static List<Prediction> all(List<Prediction>... parts) {
         List<Prediction> all = new ArrayList<>();
         for (List<Prediction> part : parts) {
             all.addAll(part);

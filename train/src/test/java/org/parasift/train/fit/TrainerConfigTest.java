@@ -25,6 +25,9 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.fit.ExtractedRows;
+import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.fit.FitterTest;
 
 /** Every fit in these tests includes the parity check against Tribuo's own predictions. */
 class TrainerConfigTest {

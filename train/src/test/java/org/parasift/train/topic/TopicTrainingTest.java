@@ -11,6 +11,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
 import org.parasift.features.VectorTable;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.internal.topic.MainLanguage;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
 import org.parasift.train.internal.topic.TopicTraining;

@@ -22,8 +22,8 @@ import opennlp.tools.langdetect.LanguageDetectorModel;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.builder.language.LanguageCodes;
-import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** Compares a language identifier with OpenNLP's on the articles of NTREX, and on their lines as single sentences. */
 public final class LanguageIdBenchmark {

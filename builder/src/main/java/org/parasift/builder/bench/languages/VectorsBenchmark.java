@@ -21,8 +21,8 @@ import org.parasift.train.Choice;
 import org.parasift.train.DefaultSettings;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.fit.Fitter;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** Trains a classifier on the English sentences of SIB-200 with each built-in table, and tests it on translations. */
 public final class VectorsBenchmark {

@@ -39,8 +39,8 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.Fitter;
 import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 

@@ -23,9 +23,9 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.finetune.FineTuner;
+import org.parasift.train.internal.fit.Fitter;
 
 /**
  * Trains on growing samples from half of a corpus and scores on the other half. The halves share no site or near-duplicate.

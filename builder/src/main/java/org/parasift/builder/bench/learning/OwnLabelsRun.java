@@ -28,8 +28,8 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.run.RunDetails;
-import org.parasift.train.markup.JsonLines;
 
 /** Compares the default run of {@code train} with a sentence encoder, on sets that people labelled for their own research. */
 final class OwnLabelsRun {

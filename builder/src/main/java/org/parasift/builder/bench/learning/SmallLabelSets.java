@@ -18,12 +18,12 @@ import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.train.adapt.LabellingOrder;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.internal.adapt.LabellingOrder;
+import org.parasift.train.internal.finetune.FineTuner;
 
 /** Fine-tunes a model on a few articles, and scores it on the other articles of their sites and on those of other sites. */
 public final class SmallLabelSets {

@@ -25,7 +25,7 @@ import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Baselines;
+import org.parasift.train.internal.metrics.Baselines;
 
 /** Cleans each scraper's text of each page with Parasift and with C4's line filter, and scores the results. */
 public final class ScraperBenchmark {

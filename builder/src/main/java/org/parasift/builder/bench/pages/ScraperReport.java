@@ -19,7 +19,7 @@ import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.builder.measures.Retention;
 import org.parasift.builder.measures.ScraperCorpus;
-import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.internal.metrics.Bootstrap;
 
 /** Lays out the scores by language group and by scraper, and lists the worst texts. It quotes no text. */
 final class ScraperReport {

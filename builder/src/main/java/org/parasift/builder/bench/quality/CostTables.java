@@ -17,7 +17,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
-import org.parasift.train.markup.LabelledPage;
+import org.parasift.train.internal.markup.LabelledPage;
 
 /** Times the built-in model without each part that can be skipped. */
 final class CostTables {

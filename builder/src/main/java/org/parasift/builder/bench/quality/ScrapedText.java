@@ -27,7 +27,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** Scores cleaners on scraped articles in other languages, from sites that the built-in model was not trained on. */
 public final class ScrapedText {

@@ -9,9 +9,9 @@ import org.parasift.builder.data.NewsData;
 import org.parasift.builder.measures.RemovalCounts;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.eval.Baselines;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.metrics.Baselines;
 
 /** Metrics for the spam label, with 95% intervals. */
 record SpamScores(Scores scores, List<Prediction> predictions) {

@@ -19,13 +19,13 @@ import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.hash.Clusters;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
 

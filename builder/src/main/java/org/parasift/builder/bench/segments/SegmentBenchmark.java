@@ -28,7 +28,7 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.internal.metrics.Bootstrap;
 
 /** Scores cleaners by characters, on test articles with missing or misplaced line breaks. It reports totals only. */
 public final class SegmentBenchmark {

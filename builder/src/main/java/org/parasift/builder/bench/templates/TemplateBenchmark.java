@@ -25,7 +25,7 @@ import org.parasift.builder.measures.SiteRemovals;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.internal.metrics.Bootstrap;
 
 /** Measures cleaning with site templates, and at several drop thresholds. It reports totals only. */
 public final class TemplateBenchmark {

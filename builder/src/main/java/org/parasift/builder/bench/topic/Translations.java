@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.parasift.bench.report.Table;
 import org.parasift.classify.Topic;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.markup.JsonLines;
+import org.parasift.train.internal.markup.JsonLines;
 
 /** Compares the topic of each translated article with that of its English source. */
 final class Translations {

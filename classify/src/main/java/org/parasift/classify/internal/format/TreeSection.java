@@ -3,8 +3,8 @@ package org.parasift.classify.internal.format;
 import java.io.IOException;
 import java.util.List;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.internal.tree.Ensemble;
-import org.parasift.classify.internal.tree.TreeNodes;
+import org.parasift.classify.internal.math.tree.Ensemble;
+import org.parasift.classify.internal.math.tree.TreeNodes;
 
 /** Reads and writes the {@code TREE} section of a model file, after its link function. */
 @SuppressWarnings("exports") // only this module uses the class; other jars need the package for ModelContainer

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.internal.weights.LinearWeights;
-import org.parasift.classify.internal.weights.Quantization;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.Quantization;
 import org.parasift.features.Idf;
 
 /** Reads and writes the {@code LINR}, {@code TEXT} and {@code IDFS} sections, which hold keys and weights. */

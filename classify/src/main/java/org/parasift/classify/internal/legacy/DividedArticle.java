@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.parasift.classify.internal.segmenter.LiteralBreaks;
-import org.parasift.classify.internal.segmenter.Segment;
+import org.parasift.classify.internal.parts.segmenter.LiteralBreaks;
+import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.PassFactory;
 import org.parasift.classify.internal.pipeline.Passes;
-import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.unit.SegmentFinder;
+import org.parasift.classify.internal.pipeline.score.TextModelScorer;
+import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
 
 /** Lists the passes of a network whose file also has trees for other languages. */
 public record OtherLanguageTreePasses(PassFactory network) implements PassFactory {

@@ -6,11 +6,11 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.score.OutputLayer;
-import org.parasift.classify.internal.score.PreparedText;
-import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.score.UnitScorer;
-import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.pipeline.score.OutputLayer;
+import org.parasift.classify.internal.pipeline.score.PreparedText;
+import org.parasift.classify.internal.pipeline.score.TextModelScorer;
+import org.parasift.classify.internal.pipeline.score.UnitScorer;
+import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
 

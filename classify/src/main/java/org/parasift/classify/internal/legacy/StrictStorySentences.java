@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.columns.SentenceScores;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
 import org.parasift.classify.internal.legacy.columns.VoiceColumns;
-import org.parasift.classify.internal.text.LineForm;
+import org.parasift.classify.internal.text.lines.LineForm;
 
 /** Applies the stricter test for story sentences that models without {@link VoiceColumns} were calibrated with. */
 public final class StrictStorySentences implements StorySentenceRule {

@@ -7,9 +7,9 @@ import org.parasift.classify.Link;
 import org.parasift.classify.internal.legacy.columns.LayoutColumns;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
 import org.parasift.classify.internal.legacy.pieces.PieceColumns;
-import org.parasift.classify.internal.score.Generation;
-import org.parasift.classify.internal.score.Scorer;
-import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.segmenter.Segmenter;
+import org.parasift.classify.internal.pipeline.score.Generation;
+import org.parasift.classify.internal.pipeline.score.Scorer;
 
 /** Infers the age of a tree model from its structure, and supplies the behaviour that it was calibrated with. */
 public final class TreeModels {

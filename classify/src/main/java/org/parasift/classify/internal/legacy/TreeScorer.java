@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.parasift.classify.Link;
 import org.parasift.classify.RunSmoothing;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
-import org.parasift.classify.internal.score.PreparedText;
-import org.parasift.classify.internal.score.Scorer;
-import org.parasift.classify.internal.score.UnitScorer;
-import org.parasift.classify.internal.tree.Ensemble;
+import org.parasift.classify.internal.math.tree.Ensemble;
+import org.parasift.classify.internal.pipeline.score.PreparedText;
+import org.parasift.classify.internal.pipeline.score.Scorer;
+import org.parasift.classify.internal.pipeline.score.UnitScorer;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 

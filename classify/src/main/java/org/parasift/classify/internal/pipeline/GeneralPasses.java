@@ -2,11 +2,11 @@ package org.parasift.classify.internal.pipeline;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.classify.internal.pass.DecisionPass;
-import org.parasift.classify.internal.pass.LinePass;
-import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.unit.Pass;
-import org.parasift.classify.internal.unit.SegmentFinder;
+import org.parasift.classify.internal.pipeline.pass.DecisionPass;
+import org.parasift.classify.internal.pipeline.pass.LinePass;
+import org.parasift.classify.internal.pipeline.score.TextModelScorer;
+import org.parasift.classify.internal.pipeline.unit.Pass;
+import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
 
 /** Lists the passes of a general text classifier, which reads each line as it is. */
 public final class GeneralPasses implements PassFactory {

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
-import org.parasift.classify.internal.markup.BlockScores;
-import org.parasift.classify.internal.score.MarkupScorer;
-import org.parasift.classify.internal.unit.ArticleTopic;
-import org.parasift.classify.internal.unit.Pass;
-import org.parasift.classify.internal.unit.Unit;
-import org.parasift.classify.internal.unit.UnitTable;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.parts.markup.BlockScores;
+import org.parasift.classify.internal.pipeline.score.MarkupScorer;
+import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
+import org.parasift.classify.internal.pipeline.unit.Pass;
+import org.parasift.classify.internal.pipeline.unit.Unit;
+import org.parasift.classify.internal.pipeline.unit.UnitTable;
 
 /**
  * The passes for one web page, whose units are its blocks. The markup model scores them. The topic, error pages and

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.internal.language.EnglishCheck;
-import org.parasift.classify.internal.markup.BlockScores;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.parts.language.EnglishCheck;
+import org.parasift.classify.internal.parts.markup.BlockScores;
 import org.parasift.text.Article;
 
 /**

@@ -4,7 +4,7 @@ import org.parasift.features.text.Chars;
 
 /** Finds the ends of English sentences without allocating, including ends that lack the following space. */
 public final class SentenceEnds {
-    static final String CLOSERS = "\"”’')]";
+    public static final String CLOSERS = "\"”’')]";
 
     private SentenceEnds() {}
 
@@ -36,7 +36,7 @@ public final class SentenceEnds {
     }
 
     /** Returns the offset of the last character before {@code end} that is not a closing quote or bracket. */
-    static int lastBefore(String text, int end, String closers) {
+    public static int lastBefore(String text, int end, String closers) {
         int last = end - 1;
         while (last > 0 && closers.indexOf(text.charAt(last)) >= 0) {
             last--;
@@ -45,7 +45,7 @@ public final class SentenceEnds {
     }
 
     /** Returns whether the period at {@code dot} follows an initial or a short title, as in "U.S." or "Gen.". */
-    static boolean isAbbreviation(String text, int dot) {
+    public static boolean isAbbreviation(String text, int dot) {
         int start = dot;
         while (start > 0 && dot - start < 4 && Chars.isLetter(text.charAt(start - 1))) {
             start--;

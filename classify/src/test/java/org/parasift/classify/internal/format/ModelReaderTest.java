@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.weights.LinearWeights;
-import org.parasift.classify.internal.weights.WeightChanges;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.features.Idf;
 
 class ModelReaderTest {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.text.Article;
 
@@ -17,7 +17,7 @@ final class ArticlePredictions {
         private int rowsSeen;
         private @Nullable List<Verdict> verdicts;
 
-        synchronized List<Verdict> verdicts(Document.Text article, ParagraphClassifier classifier) {
+        synchronized List<Verdict> verdicts(InputDocument.Text article, ParagraphClassifier classifier) {
             if (verdicts == null) {
                 verdicts = article.configure(classifier).classify(article.article());
             }

@@ -19,8 +19,8 @@ import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.LineRun;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.ExportScan;
 import org.parasift.io.internal.read.LabelledLines;
@@ -156,8 +156,8 @@ public final class ClassifyCommand extends ArticleCommand {
         });
     }
 
-    private static String labelLines(MultiLabelClassifier multiLabel, Document document) {
-        if (!(document instanceof Document.Text text)) {
+    private static String labelLines(MultiLabelClassifier multiLabel, InputDocument document) {
+        if (!(document instanceof InputDocument.Text text)) {
             return PredictionRecords.ERROR + "\n";
         }
         Article article = LabelledLines.withoutLabels(text).article();
@@ -172,11 +172,11 @@ public final class ClassifyCommand extends ArticleCommand {
                 .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
     }
 
-    private String record(TitledPredictions records, Document document) {
-        if (!(document instanceof Document.Text read)) {
-            return records.of((Document.Failed) document, unit());
+    private String record(TitledPredictions records, InputDocument document) {
+        if (!(document instanceof InputDocument.Text read)) {
+            return records.of((InputDocument.Failed) document, unit());
         }
-        Document.Text text = LabelledLines.withoutLabels(read);
+        InputDocument.Text text = LabelledLines.withoutLabels(read);
         CleanedArticle result = text.clean(cleaner);
         outcomes.count(result);
         if (result.verdicts().stream().anyMatch(ClassifyCommand::isReviewedForTopic)) {

@@ -30,14 +30,14 @@ import org.parasift.cli.internal.run.ColumnScan;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.OutputFiles;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.AtomicFile;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.template.TemplateOverrides;
 import org.parasift.io.internal.write.CleanedRecords;
-import org.parasift.train.report.CleaningReport;
-import org.parasift.train.report.internal.CleaningSummary;
+import org.parasift.train.internal.report.CleaningReport;
+import org.parasift.train.internal.report.CleaningSummary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -499,7 +499,7 @@ public final class CleanCommand extends ArticleCommand {
         if (records.isSequential() || (rejects != null && rejects.mayBeTable())) {
             ColumnScan.run(readings, input, document -> {
                 records.expect(document);
-                if (rejects != null && document instanceof Document.Text text) {
+                if (rejects != null && document instanceof InputDocument.Text text) {
                     rejects.expect(text);
                 }
             });

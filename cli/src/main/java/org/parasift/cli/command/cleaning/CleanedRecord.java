@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Template;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
-import org.parasift.train.report.ReportedArticle;
+import org.parasift.train.internal.report.ReportedArticle;
 
 /**
  * What a worker thread has made of one record.

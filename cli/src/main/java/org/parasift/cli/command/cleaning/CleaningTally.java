@@ -10,10 +10,10 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.internal.recovery.Rejects;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.ArticleOutcomes;
-import org.parasift.io.document.Document;
-import org.parasift.train.report.CleaningReport;
-import org.parasift.train.report.ReportedArticle;
-import org.parasift.train.report.internal.CleaningSummary;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.train.internal.report.CleaningReport;
+import org.parasift.train.internal.report.CleaningSummary;
+import org.parasift.train.internal.report.ReportedArticle;
 
 /**
  * Adds each record of {@code clean} to the summary, the rejects and the report.
@@ -32,13 +32,13 @@ record CleaningTally(
         boolean usesTemplates) {
     /** Prepares an article for the report, if there is one, while the worker thread still holds its analysis. */
     @Nullable
-    Reported prepare(Document.Text text, CleanedArticle result) {
+    Reported prepare(InputDocument.Text text, CleanedArticle result) {
         return report == null ? null : reported(text, result);
     }
 
     /** Adds a record, in input order. An article without a result was written by an interrupted run. */
-    void add(Document document, CleanedRecord cleaned) throws IOException {
-        if (!(document instanceof Document.Text text)) {
+    void add(InputDocument document, CleanedRecord cleaned) throws IOException {
+        if (!(document instanceof InputDocument.Text text)) {
             if (report != null) {
                 report.addFailure();
             }
@@ -76,13 +76,13 @@ record CleaningTally(
     }
 
     /** Saves an article that could not be cleaned with the rejects, because it may be in no other output. */
-    void addUnchecked(Document.Text text) throws IOException {
+    void addUnchecked(InputDocument.Text text) throws IOException {
         if (rejects != null) {
             rejects.write(text, true, guard);
         }
     }
 
-    private Reported reported(Document.Text text, CleanedArticle result) {
+    private Reported reported(InputDocument.Text text, CleanedArticle result) {
         ReportedArticle article = ReportedArticle.of(text, cleaner, result);
         return new Reported(
                 usesTemplates ? article.at(text.templateSite()) : article, article.removingTemplates(), text.url());

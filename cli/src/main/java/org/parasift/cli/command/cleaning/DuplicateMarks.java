@@ -3,8 +3,8 @@ package org.parasift.cli.command.cleaning;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.classify.internal.duplicate.DuplicateIndex;
-import org.parasift.classify.internal.duplicate.MinHash;
+import org.parasift.classify.internal.text.duplicate.DuplicateIndex;
+import org.parasift.classify.internal.text.duplicate.MinHash;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.numerals.NumberFormats;
 

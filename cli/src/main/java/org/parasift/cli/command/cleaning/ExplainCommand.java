@@ -28,8 +28,8 @@ import org.parasift.cli.internal.explain.LabelExplanations;
 import org.parasift.cli.internal.explain.ParagraphExplanations;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.LabelledLines;
@@ -116,9 +116,9 @@ public final class ExplainCommand extends BaseCommand {
         isBrief = isOnTerminal && !spec.commandLine().getParseResult().hasMatchedOption("--reasons");
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         multiLabel.ifPresent(classifier -> EncoderMessages.stateLimit(console, classifier.recipe()));
-        Function<Document.Text, String> ofText =
+        Function<InputDocument.Text, String> ofText =
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
-        Function<Document.Text, String> explainer = ofText.compose(LabelledLines::withoutLabels);
+        Function<InputDocument.Text, String> explainer = ofText.compose(LabelledLines::withoutLabels);
         input.selectColumns(spec, console);
         TemplateCoverage coverage = model.templateCoverage();
         output.write(console, out -> {
@@ -138,7 +138,7 @@ public final class ExplainCommand extends BaseCommand {
         splitRows.warn(console, modelLabels);
     }
 
-    private Function<Document.Text, String> paragraphExplainer() throws IOException {
+    private Function<InputDocument.Text, String> paragraphExplainer() throws IOException {
         check(labels.isEmpty(), "--label requires a model from train --multi-label");
         Model read = model.readForDecisions(console);
         EncoderMessages.stateLimit(console, read.recipe());
@@ -157,7 +157,7 @@ public final class ExplainCommand extends BaseCommand {
         return new ContributionList(isBrief ? FEW_REASONS : reasons, !isOnTerminal);
     }
 
-    private Function<Document.Text, String> labelExplainer(MultiLabelClassifier classifier) {
+    private Function<InputDocument.Text, String> labelExplainer(MultiLabelClassifier classifier) {
         check(paragraph == null, "--paragraph does not apply to a multi-label model, which reads whole texts");
         for (String label : labels) {
             check(
@@ -169,9 +169,9 @@ public final class ExplainCommand extends BaseCommand {
         return new LabelExplanations(classifier, labels, shortList())::of;
     }
 
-    private void explainAll(Function<Document.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
+    private void explainAll(Function<InputDocument.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
             throws IOException {
-        Function<Document, String> explain = document -> document instanceof Document.Text text && !canSkip()
+        Function<InputDocument, String> explain = document -> document instanceof InputDocument.Text text && !canSkip()
                 ? explainer.apply(text)
                 : document.id() + ": not explained\n\n";
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile()).checking(coverage);
@@ -205,25 +205,26 @@ public final class ExplainCommand extends BaseCommand {
     }
 
     /** Reads the whole input, because ids may repeat. Errors in other records do not matter. */
-    private void explainSelected(Function<Document.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
+    private void explainSelected(
+            Function<InputDocument.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
             throws IOException {
         Set<String> wanted = ids.stream().map(ParagraphExplanations::oneLine).collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(wanted);
         String example = "";
-        try (Documents documents = input.open(console)) {
+        try (InputDocuments documents = input.open(console)) {
             while (documents.hasNext()) {
-                Document document = documents.next();
+                InputDocument document = documents.next();
                 String id = ParagraphExplanations.oneLine(document.id());
                 example = example.isEmpty() ? id : example;
                 if (!wanted.contains(id)) {
                     continue;
                 }
                 missing.remove(id);
-                if (document instanceof Document.Text text) {
+                if (document instanceof InputDocument.Text text) {
                     splitRows.add(text);
                     coverage.add(text.templateSiteSupplier());
                     write(explainer.apply(text), out);
-                } else if (document instanceof Document.Failed failed) {
+                } else if (document instanceof InputDocument.Failed failed) {
                     console.complain(failed.reason());
                     exitCode = ExitCode.BAD_INPUT;
                 }

@@ -16,8 +16,8 @@ import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.RecordChecksum;
 import org.parasift.cli.output.Console;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
@@ -70,10 +70,10 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         return exitCode;
     }
 
-    private CleanedRecord clean(Document document) {
+    private CleanedRecord clean(InputDocument document) {
         RecordFile name = names.of(document);
         try {
-            return document instanceof Document.Text
+            return document instanceof InputDocument.Text
                             && target.isFinished(name, () -> checksum(document))
                             && !mayBeEarlierResult(name)
                     ? CleanedRecord.SKIPPED
@@ -89,22 +89,22 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     @Override
-    public boolean ignores(Document document) {
+    public boolean ignores(InputDocument document) {
         return earlier.contains(document);
     }
 
     @Override
-    public void write(Document document, CleanedRecord cleaned) throws IOException {
+    public void write(InputDocument document, CleanedRecord cleaned) throws IOException {
         Entry entry = cleaned.entry().get();
         cleaning.tally().add(document, cleaned);
-        String log = document instanceof Document.Text text ? write(text, cleaned.result(), entry) : entry.log();
+        String log = document instanceof InputDocument.Text text ? write(text, cleaned.result(), entry) : entry.log();
         if (spans != null) {
             spans.write(log);
         }
     }
 
     /** Writes an article, unless an interrupted run has finished it and the result is null. Returns its log line. */
-    private String write(Document.Text text, @Nullable CleanedArticle result, Entry entry) throws IOException {
+    private String write(InputDocument.Text text, @Nullable CleanedArticle result, Entry entry) throws IOException {
         RecordFile name = names.of(text);
         boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
         Optional<String> conflict = conflict(name);
@@ -153,7 +153,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         return Restorer.restorable(entry.log(), entry.text(), original);
     }
 
-    private static String checksum(Document document) {
+    private static String checksum(InputDocument document) {
         return Long.toHexString(RecordChecksum.of(document));
     }
 
@@ -178,20 +178,20 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     @Override
-    public void failed(Document.Text text) throws IOException {
+    public void failed(InputDocument.Text text) throws IOException {
         cleaning.tally().addUnchecked(text);
     }
 
     @Override
-    public void skip(Document document) throws IOException {
+    public void skip(InputDocument document) throws IOException {
         RecordFile name = names.of(document);
-        if (document instanceof Document.Text text && mayBeEarlierResult(name)) {
+        if (document instanceof InputDocument.Text text && mayBeEarlierResult(name)) {
             Optional<CleanedRecord> cleaned = DocumentRun.repeat(text, this::clean);
             if (cleaned.isPresent()) {
                 earlier.recognize(text, name, cleaned.get().entry().get().text());
             }
         }
-        boolean named = document instanceof Document.Text
+        boolean named = document instanceof InputDocument.Text
                 && conflict(name).isEmpty()
                 && target.files().take(name.path());
         if (named && !target.keep(name) && name.inPlace()) {

@@ -18,10 +18,10 @@ import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.cli.output.ShellWords;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.LabelledLines;
@@ -159,15 +159,15 @@ public final class PredictCommand extends BaseCommand {
         }
         exitCode = run.run(document -> record(document, predictor, rows), new DocumentRun.Sink<Supplier<String>>() {
             @Override
-            public void write(Document document, Supplier<String> record) throws IOException {
-                if (document instanceof Document.Text text) {
+            public void write(InputDocument document, Supplier<String> record) throws IOException {
+                if (document instanceof InputDocument.Text text) {
                     note(text);
                 }
                 out.write(array.next(record.get()));
             }
 
             @Override
-            public void skip(Document document) throws IOException {
+            public void skip(InputDocument document) throws IOException {
                 rows.skip(document);
                 if (files != null) {
                     files.requireHeader(0, rows.headerLine());
@@ -175,7 +175,7 @@ public final class PredictCommand extends BaseCommand {
             }
 
             @Override
-            public void end(Documents documents) throws IOException {
+            public void end(InputDocuments documents) throws IOException {
                 documents
                         .header()
                         .flatMap(rows::staleColumn)
@@ -210,7 +210,7 @@ public final class PredictCommand extends BaseCommand {
     }
 
     /** Collects the warnings about a text. */
-    private void note(Document.Text text) {
+    private void note(InputDocument.Text text) {
         String file = InputFiles.shown(text.origin().file());
         if (text.article().paragraphs().isEmpty()) {
             notices.add("a blank text, so there is nothing to classify", file + " (id " + text.id() + ")");
@@ -232,12 +232,12 @@ public final class PredictCommand extends BaseCommand {
     }
 
     /** Predicts on a worker thread. A table row is formatted later, in input order. */
-    private Supplier<String> record(Document document, TextPredictor predictor, PredictedRows rows) {
-        if (!(document instanceof Document.Text text)) {
-            return () -> rows.of(RowInContext.ownRow((Document.Failed) document));
+    private Supplier<String> record(InputDocument document, TextPredictor predictor, PredictedRows rows) {
+        if (!(document instanceof InputDocument.Text text)) {
+            return () -> rows.of(RowInContext.ownRow((InputDocument.Failed) document));
         }
         PredictedRows.Result result = result(text, predictor);
-        Document.Text row = RowInContext.of(text).map(RowInContext::row).orElse(text);
+        InputDocument.Text row = RowInContext.of(text).map(RowInContext::row).orElse(text);
         if (rows.isTable()) {
             return () -> rows.of(row, result);
         }
@@ -245,7 +245,7 @@ public final class PredictCommand extends BaseCommand {
         return () -> line;
     }
 
-    private PredictedRows.Result result(Document.Text text, TextPredictor predictor) {
+    private PredictedRows.Result result(InputDocument.Text text, TextPredictor predictor) {
         if (text.article().paragraphs().isEmpty()) {
             return allProbabilities ? predictor.ofBlank(text) : PredictedRows.Result.NONE;
         }

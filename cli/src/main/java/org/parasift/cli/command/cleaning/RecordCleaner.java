@@ -5,12 +5,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.internal.duplicate.MinHash;
+import org.parasift.classify.internal.text.duplicate.MinHash;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.internal.client.ClientBatches;
 import org.parasift.cli.internal.client.ClientRequest;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.DetailedRecords;
@@ -38,12 +38,12 @@ record RecordCleaner(
     private static final PredictionRecords PREDICTIONS = new PredictionRecords(PredictionFormat.JSONL, false, false);
 
     /** Cleans a record. The file is its name in an output folder, or an empty string. */
-    CleanedRecord clean(CleanedRecords records, Document document, String file) {
-        if (!(document instanceof Document.Text sent)) {
-            return failed(records, (Document.Failed) document);
+    CleanedRecord clean(CleanedRecords records, InputDocument document, String file) {
+        if (!(document instanceof InputDocument.Text sent)) {
+            return failed(records, (InputDocument.Failed) document);
         }
         ClientRequest request = requestField == null ? ClientRequest.CLEAN : ClientRequest.in(sent, requestField);
-        Document.Text text = request.article(sent, input);
+        InputDocument.Text text = request.article(sent, input);
         if (request.compare() && duplicates != null) {
             return compared(text, duplicates);
         }
@@ -59,7 +59,7 @@ record RecordCleaner(
                     result, request.details() ? detailed.predictions(text, result) : PREDICTIONS.of(text, result));
         }
         if (!cannotClean.isEmpty()) {
-            return failed(records, new Document.Failed(text.id(), cannotClean));
+            return failed(records, new InputDocument.Failed(text.id(), cannotClean));
         }
         if (request.details()) {
             return CleanedRecord.formatted(result, detailed.cleaned(text, result));
@@ -70,7 +70,7 @@ record RecordCleaner(
         return new CleanedRecord(result, tally.prepare(text, result), entry(records, text, result, file));
     }
 
-    private CleanedRecord failed(CleanedRecords records, Document.Failed failure) {
+    private CleanedRecord failed(CleanedRecords records, InputDocument.Failed failure) {
         return CleanedRecord.withoutResult(() -> {
             if (duplicates != null) {
                 duplicates.add(failure.id(), Optional.empty());
@@ -79,14 +79,14 @@ record RecordCleaner(
         });
     }
 
-    private static CleanedRecord compared(Document.Text text, DuplicateMarks marks) {
+    private static CleanedRecord compared(InputDocument.Text text, DuplicateMarks marks) {
         Optional<MinHash> signature = MinHash.of(text.article().text());
         return CleanedRecord.withoutResult(() ->
                 new Entry(JsonRecords.compared(text, marks.add(text.id(), signature)), ""));
     }
 
     /** Formats an article on this thread, unless its output depends on the records before it. */
-    private Supplier<Entry> entry(CleanedRecords records, Document.Text text, CleanedArticle result, String file) {
+    private Supplier<Entry> entry(CleanedRecords records, InputDocument.Text text, CleanedArticle result, String file) {
         DuplicateMarks marks = duplicates;
         if (marks != null && !records.omits(result)) {
             Optional<MinHash> signature = MinHash.of(result.text());

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.parasift.cli.internal.arguments.GivenArguments;
 import org.parasift.cli.output.ShellWords;
-import org.parasift.train.report.RerunCommand;
+import org.parasift.train.internal.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Derives the command that the cleaning report shows from the user's own. */

@@ -8,7 +8,7 @@ import org.parasift.cli.internal.recovery.InPlaceLog;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
-import org.parasift.train.report.internal.CleaningSummary;
+import org.parasift.train.internal.report.CleaningSummary;
 
 /** Prints the lines with which {@code clean} ends. */
 record RunSummary(Console console, CleaningSummary summary, ArticleOutcomes outcomes) {

@@ -2,7 +2,7 @@ package org.parasift.cli.command.cleaning;
 
 import java.util.List;
 import org.parasift.cli.output.Console;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
 
@@ -12,8 +12,8 @@ final class SplitRows {
     private String first = "";
 
     /** Counts a record, in input order. */
-    void add(Document document) {
-        if (document instanceof Document.Text text
+    void add(InputDocument document) {
+        if (document instanceof InputDocument.Text text
                 && isRow(text)
                 && text.article().paragraphs().size() > 1) {
             first = rows == 0 ? InputFiles.shown(text.origin().file()) + " (id " + text.id() + ")" : first;
@@ -22,8 +22,8 @@ final class SplitRows {
     }
 
     /** Rows that are already the paragraphs of an article are joined, not split. */
-    private static boolean isRow(Document.Text text) {
-        Document.Origin origin = text.origin();
+    private static boolean isRow(InputDocument.Text text) {
+        InputDocument.Origin origin = text.origin();
         return origin.paragraphs().isEmpty()
                 && (origin.json().isPresent() || !origin.rows().isEmpty());
     }

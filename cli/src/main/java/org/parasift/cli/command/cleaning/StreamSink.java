@@ -6,9 +6,9 @@ import org.parasift.cli.internal.recovery.LogOutput;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
@@ -58,12 +58,12 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     @Override
-    public void write(Document document, CleanedRecord cleaned) throws IOException {
+    public void write(InputDocument document, CleanedRecord cleaned) throws IOException {
         Entry entry = cleaned.entry().get();
         joined.expect(document);
         if (format != OutputFormat.TEXT) {
             emit(entry);
-        } else if (spans != null && cleaning.input().isLines() && document instanceof Document.Failed) {
+        } else if (spans != null && cleaning.input().isLines() && document instanceof InputDocument.Failed) {
             emit(new Entry("", RemovedRecord.withoutOutput(entry.log())));
         } else {
             emit(joined.next(entry));
@@ -72,12 +72,12 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     @Override
-    public void failed(Document.Text text) throws IOException {
+    public void failed(InputDocument.Text text) throws IOException {
         cleaning.tally().addUnchecked(text);
     }
 
     @Override
-    public void skip(Document document) throws IOException {
+    public void skip(InputDocument document) throws IOException {
         joined.expect(document);
         records.skip(document, text -> text.clean(cleaning.cleaner()));
         if (files != null) {
@@ -87,7 +87,7 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     @Override
-    public void end(Documents documents) throws IOException {
+    public void end(InputDocuments documents) throws IOException {
         emit(records.end(documents.header(), documents.blank()));
         out.write(array.end());
     }

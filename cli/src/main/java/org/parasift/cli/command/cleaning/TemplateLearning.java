@@ -11,7 +11,7 @@ import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.internal.run.OrderedTasks;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ProgressBar;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.template.ArticlePages;
 import org.parasift.io.internal.template.RenamedSites;
 
@@ -24,7 +24,7 @@ final class TemplateLearning {
 
     /** Passes every article of the input to an action, from any thread. */
     interface Pass {
-        void run(Consumer<Document.Text> action) throws IOException;
+        void run(Consumer<InputDocument.Text> action) throws IOException;
     }
 
     TemplateLearning(Console console, InputReadings readings, int threads) {
@@ -57,12 +57,12 @@ final class TemplateLearning {
         return result.templates();
     }
 
-    private void readQuietly(String step, Consumer<Document.Text> action) throws IOException {
+    private void readQuietly(String step, Consumer<InputDocument.Text> action) throws IOException {
         try (ProgressBar progress = new ProgressBar(console, false);
                 InputReadings.Reading reading = readings.open();
                 OrderedTasks<Boolean> tasks = new OrderedTasks<>(threads, done -> {})) {
             while (reading.hasNext()) {
-                if (reading.next() instanceof Document.Text text) {
+                if (reading.next() instanceof InputDocument.Text text) {
                     tasks.submit(DocumentRun.size(text), () -> {
                         action.accept(text);
                         return true;
@@ -77,7 +77,7 @@ final class TemplateLearning {
     }
 
     /** Adds an article with its markup, if it has any. */
-    private static void add(Document.Text text, TemplateLearner.Sink sink) {
+    private static void add(InputDocument.Text text, TemplateLearner.Sink sink) {
         String site = text.templateSite();
         ArticlePages.of(text).ifPresentOrElse(page -> sink.add(site, page), () -> sink.add(site, text.article()));
     }

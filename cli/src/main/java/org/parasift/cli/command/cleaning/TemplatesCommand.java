@@ -19,7 +19,7 @@ import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.internal.run.InputReadings;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.TemplateFile;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.io.internal.write.Rescue;
 import picocli.CommandLine.Command;
@@ -84,11 +84,11 @@ public final class TemplatesCommand extends BaseCommand {
         }
     }
 
-    private void readAndReport(InputReadings readings, Consumer<Document.Text> action) throws IOException {
+    private void readAndReport(InputReadings readings, Consumer<InputDocument.Text> action) throws IOException {
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, false).from(readings);
         exitCode = run.run(
                 document -> {
-                    if (document instanceof Document.Text text) {
+                    if (document instanceof InputDocument.Text text) {
                         action.accept(text);
                     }
                     return true;

@@ -14,7 +14,7 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
 import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.train.eval.Evaluation;
@@ -59,15 +59,15 @@ sealed interface TextPredictor {
     String fingerprint();
 
     /** Predicts the labels of a record that was read as one paragraph, or that is blank. */
-    PredictedRows.Result predict(Document.Text text);
+    PredictedRows.Result predict(InputDocument.Text text);
 
     /** Returns the result for a blank text if all probabilities are wanted. */
-    default PredictedRows.Result ofBlank(Document.Text text) {
+    default PredictedRows.Result ofBlank(InputDocument.Text text) {
         return predict(text);
     }
 
-    /** Does the same as {@link #predict(Document.Text)}, but classifies a row that was read in its context together with its article. */
-    default PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
+    /** Does the same as {@link #predict(InputDocument.Text)}, but classifies a row that was read in its context together with its article. */
+    default PredictedRows.Result predict(InputDocument.Text text, ArticlePredictions articles) {
         return predict(text);
     }
 
@@ -111,12 +111,12 @@ sealed interface TextPredictor {
         }
 
         @Override
-        public PredictedRows.Result predict(Document.Text text) {
+        public PredictedRows.Result predict(InputDocument.Text text) {
             return result(text.configure(classifier).classifyText(text.article()));
         }
 
         @Override
-        public PredictedRows.Result predict(Document.Text text, ArticlePredictions articles) {
+        public PredictedRows.Result predict(InputDocument.Text text, ArticlePredictions articles) {
             return RowInContext.of(text)
                     .map(row -> result(articles.of(row, classifier)))
                     .orElseGet(() -> predict(text));
@@ -124,7 +124,7 @@ sealed interface TextPredictor {
 
         /** A saved model keeps its predictions, and before 2.0.0 they included the prior for a blank text. */
         @Override
-        public PredictedRows.Result ofBlank(Document.Text text) {
+        public PredictedRows.Result ofBlank(InputDocument.Text text) {
             if (findsBoilerplate()
                     || !manifest().getOrDefault("version.parasift", "").matches("[01]\\..*")) {
                 return PredictedRows.Result.NONE;
@@ -164,7 +164,7 @@ sealed interface TextPredictor {
         }
 
         @Override
-        public PredictedRows.Result predict(Document.Text text) {
+        public PredictedRows.Result predict(InputDocument.Text text) {
             MultiLabelPrediction prediction = classifier.predict(text.article());
             return new PredictedRows.Result(prediction.labels(), prediction::probability);
         }

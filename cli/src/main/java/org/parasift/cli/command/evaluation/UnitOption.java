@@ -1,7 +1,7 @@
 package org.parasift.cli.command.evaluation;
 
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.internal.data.SamplingUnits;
 import picocli.CommandLine.Option;
 
 /** Selects the sampling unit of confidence bounds and tests. */

@@ -19,16 +19,16 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.label.LabelFile;
 import org.parasift.cli.output.ScoreTable;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.eval.Agreement;
+import org.parasift.train.internal.eval.Agreement;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -142,9 +142,10 @@ public final class AgreeCommand extends BaseCommand {
                 .filter(name -> Format.of(name).filter(TABLES::contains).isPresent())
                 .toList();
         Set<String> cells = new HashSet<>();
-        try (Documents documents = Documents.open(files, columns.readOptions(), InputStream.nullInputStream())) {
+        try (InputDocuments documents =
+                InputDocuments.open(files, columns.readOptions(), InputStream.nullInputStream())) {
             while (documents.hasNext()) {
-                if (documents.next() instanceof Document.Text text) {
+                if (documents.next() instanceof InputDocument.Text text) {
                     text.origin().rows().stream()
                             .flatMap(row -> row.written().stream())
                             .filter(FormulaEscape::isFormula)

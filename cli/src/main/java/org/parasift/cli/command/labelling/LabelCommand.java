@@ -12,7 +12,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.internal.text.ArticleSite;
+import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -25,8 +25,8 @@ import org.parasift.cli.label.LabelApi;
 import org.parasift.cli.label.LabelFile;
 import org.parasift.cli.label.LabelServer;
 import org.parasift.cli.label.Labelling;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.template.TemplateSites;
 import org.parasift.train.corpus.InputException;
@@ -150,12 +150,12 @@ public final class LabelCommand extends BaseCommand {
 
     private Collection<Labelling.Source> articles(Model read) throws IOException {
         Set<String> named = new TemplateSites(read.templates()).sites();
-        Function<Document.Text, String> site = read.templates().isEmpty()
-                ? Document.Text::labelledSite
+        Function<InputDocument.Text, String> site = read.templates().isEmpty()
+                ? InputDocument.Text::labelledSite
                 : text -> ArticleSite.of(text.templateSiteSupplier()).nameAmong(named);
         ArticleSample articles = new ArticleSample(sample, site);
         input.selectColumns(spec, console);
-        try (Documents documents = input.open(console)) {
+        try (InputDocuments documents = input.open(console)) {
             UnlabelledArticles.read(console, documents, input.strict(), articles::add);
         }
         if (articles.seen() > sample) {

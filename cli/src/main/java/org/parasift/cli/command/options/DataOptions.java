@@ -16,7 +16,6 @@ import org.parasift.cli.command.ReadingOptions;
 import org.parasift.cli.internal.columns.LabelledInput;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
@@ -24,6 +23,7 @@ import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableReader;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusOptions;
@@ -157,7 +157,7 @@ public final class DataOptions extends ReadingOptions {
             }
         }
         encoding().ifPresent(charset -> add(words, "--encoding", charset.name(), ""));
-        add(words, "--largest-record", "" + largestRecord, "" + ReadOptions.DEFAULT.largestRecord());
+        add(words, "--largest-record", "" + largestRecord, "" + ReadSettings.DEFAULT.largestRecord());
         words.addAll(lenient() ? List.of("--lenient") : List.of());
         return words;
     }

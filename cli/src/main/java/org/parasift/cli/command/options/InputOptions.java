@@ -11,12 +11,12 @@ import org.parasift.cli.internal.columns.CommandColumns;
 import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.internal.columns.InputPreview;
 import org.parasift.cli.output.Console;
-import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.LineBatches;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +46,7 @@ public final class InputOptions extends ArticleOptions {
             names = "--largest-ratio",
             paramLabel = "N",
             description = "Reject files that decompress to more than N times their size (default: 200).")
-    private int largestRatio = ReadOptions.DEFAULT.largestRatio();
+    private int largestRatio = ReadSettings.DEFAULT.largestRatio();
 
     /** Whether the output format can pass a row without text through. */
     public boolean emptyRows;
@@ -100,7 +100,7 @@ public final class InputOptions extends ArticleOptions {
 
     /** Also selects the training columns that a manifest lists, if the input has them and the command names no others. */
     public void selectColumns(Map<String, String> manifest, CommandSpec command, Console console) throws IOException {
-        ReadOptions requested = super.readOptions();
+        ReadSettings requested = super.readOptions();
         columns = new InputColumns(
                 new CommandColumns(manifest, command, requested),
                 InputTables.files(names(), readOptions()),
@@ -116,7 +116,7 @@ public final class InputOptions extends ArticleOptions {
 
     /** Returns standard input from its first byte. */
     public InputStream standardInput(Console console) {
-        return preview.pipe(Documents.STANDARD_INPUT).orElse(console.in());
+        return preview.pipe(InputDocuments.STANDARD_INPUT).orElse(console.in());
     }
 
     /** Returns the output formats that keep the form of the inputs, each with an input that has it. Waits for a pipe. */
@@ -130,16 +130,16 @@ public final class InputOptions extends ArticleOptions {
     }
 
     @Override
-    public ReadOptions readOptions() {
+    public ReadSettings readOptions() {
         return complete(selected());
     }
 
-    private ReadOptions selected() {
+    private ReadSettings selected() {
         return columns == null ? super.readOptions() : columns.forFiles();
     }
 
-    private ReadOptions complete(ReadOptions selected) {
-        ReadOptions options = selected.withLargestRatio(Math.max(1, largestRatio))
+    private ReadSettings complete(ReadSettings selected) {
+        ReadSettings options = selected.withLargestRatio(Math.max(1, largestRatio))
                 .withEmptyRows(emptyRows)
                 .withBlankLines(blankLines)
                 .withAmbiguousRows(ambiguousRows)
@@ -148,7 +148,7 @@ public final class InputOptions extends ArticleOptions {
         if (!onePerRecord) {
             return options;
         }
-        ReadOptions rows = options.withWhole(true).withBlankRows(true);
+        ReadSettings rows = options.withWhole(true).withBlankRows(true);
         return inContext && !rows.article().isEmpty() ? rows.withRowsInContext(true) : rows.withArticle("");
     }
 
@@ -167,17 +167,17 @@ public final class InputOptions extends ArticleOptions {
         return names() + " " + readOptions();
     }
 
-    public Documents open(Console console) throws IOException {
+    public InputDocuments open(Console console) throws IOException {
         return open(standardInput(console));
     }
 
     /** Opens the inputs with another stream as standard input. */
-    public Documents open(InputStream standardInput) throws IOException {
-        Documents.Opener files = name ->
-                name.equals(Documents.STANDARD_INPUT) || preview.pipe(name).isEmpty()
+    public InputDocuments open(InputStream standardInput) throws IOException {
+        InputDocuments.Opener files = name ->
+                name.equals(InputDocuments.STANDARD_INPUT) || preview.pipe(name).isEmpty()
                         ? InputFiles.open(name, standardInput)
                         : preview.pipe(name).get();
-        return Documents.list(names(), readOptions(), files)
+        return InputDocuments.list(names(), readOptions(), files)
                 .selectingColumns(columns == null ? ColumnSelector.UNCHECKED : columns);
     }
 

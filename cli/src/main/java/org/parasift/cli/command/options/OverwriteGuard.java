@@ -16,9 +16,9 @@ import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.write.RemovalLog;
 import picocli.CommandLine.Model.ArgSpec;
@@ -150,9 +150,9 @@ public final class OverwriteGuard {
     private List<Path> articleFiles(String folder) throws IOException {
         OptionSpec from = command.findOption("--from");
         Optional<Format> format = Optional.ofNullable(from).map(OptionSpec::getValue);
-        ReadOptions options = InputOptions.of(command)
+        ReadSettings options = InputOptions.of(command)
                 .map(InputOptions::readOptions)
-                .orElse(ReadOptions.DEFAULT.withFormat(format.orElse(null)));
+                .orElse(ReadSettings.DEFAULT.withFormat(format.orElse(null)));
         try {
             return FolderFiles.entries(folder, options, new Notices()).stream()
                     .map(source -> Path.of(source.name()))

@@ -14,8 +14,8 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.train.report.CleaningReport;
-import org.parasift.train.report.RerunCommand;
+import org.parasift.train.internal.report.CleaningReport;
+import org.parasift.train.internal.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.Console;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.text.Article;
 
 /** Reads unlabelled articles in any format that {@code classify} accepts. */
@@ -22,7 +22,7 @@ public final class UnlabelledArticles {
      * Reads and numbers the articles of files and folders, since file names may repeat. The site comes from the
      * record, and defaults to the file's subfolder. Unreadable records are reported and skipped.
      */
-    public static List<UnlabelledArticle> read(Console console, List<String> names, ReadOptions options)
+    public static List<UnlabelledArticle> read(Console console, List<String> names, ReadSettings options)
             throws IOException {
         List<UnlabelledArticle> articles = new ArrayList<>();
         addTo(articles, console, names, options);
@@ -36,21 +36,21 @@ public final class UnlabelledArticles {
     public static List<UnlabelledArticle> read(Console console, List<String> names, DataOptions ofLabels)
             throws IOException {
         boolean files = names.stream().allMatch(name -> Files.isRegularFile(Path.of(name)));
-        boolean own = files && !begins(names, ReadOptions.DEFAULT) && begins(names, ofLabels.readOptions());
-        return read(console, names, own ? ofLabels.readOptions() : ReadOptions.DEFAULT);
+        boolean own = files && !begins(names, ReadSettings.DEFAULT) && begins(names, ofLabels.readOptions());
+        return read(console, names, own ? ofLabels.readOptions() : ReadSettings.DEFAULT);
     }
 
     /** Reads with the user's options, except for the files and folders whose first record can be read only without them. */
-    public static List<UnlabelledArticle> readWhereApplicable(Console console, List<String> names, ReadOptions options)
+    public static List<UnlabelledArticle> readWhereApplicable(Console console, List<String> names, ReadSettings options)
             throws IOException {
         List<String> withOptions = new ArrayList<>();
         List<UnlabelledArticle> articles = new ArrayList<>();
         for (String name : names) {
             List<String> input = List.of(name);
             boolean rereadable = Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name));
-            if (rereadable && !begins(input, options) && begins(input, ReadOptions.DEFAULT)) {
+            if (rereadable && !begins(input, options) && begins(input, ReadSettings.DEFAULT)) {
                 console.complain(name + ": ignored the column and format options, which do not fit this input");
-                addTo(articles, console, input, ReadOptions.DEFAULT);
+                addTo(articles, console, input, ReadSettings.DEFAULT);
             } else {
                 withOptions.add(name);
             }
@@ -62,28 +62,29 @@ public final class UnlabelledArticles {
     }
 
     private static void addTo(
-            List<UnlabelledArticle> articles, Console console, List<String> names, ReadOptions options)
+            List<UnlabelledArticle> articles, Console console, List<String> names, ReadSettings options)
             throws IOException {
-        try (Documents documents = InputColumns.open(names, options, console)) {
+        try (InputDocuments documents = InputColumns.open(names, options, console)) {
             read(console, documents, false, text -> articles.add(article(text, articles.size())));
         }
     }
 
-    private static boolean begins(List<String> names, ReadOptions options) throws IOException {
-        try (Documents documents = Documents.open(names, options, InputStream.nullInputStream())) {
-            return documents.hasNext() && documents.next() instanceof Document.Text;
+    private static boolean begins(List<String> names, ReadSettings options) throws IOException {
+        try (InputDocuments documents = InputDocuments.open(names, options, InputStream.nullInputStream())) {
+            return documents.hasNext() && documents.next() instanceof InputDocument.Text;
         }
     }
 
     /** Reads all documents. An unreadable record is reported and skipped, or ends the run if {@code strict}. */
-    public static void read(Console console, Documents documents, boolean strict, Consumer<Document.Text> articles)
+    public static void read(
+            Console console, InputDocuments documents, boolean strict, Consumer<InputDocument.Text> articles)
             throws IOException {
         while (documents.hasNext()) {
-            Document document = documents.next();
+            InputDocument document = documents.next();
             console.counts().add(1);
-            if (document instanceof Document.Text text) {
+            if (document instanceof InputDocument.Text text) {
                 articles.accept(text);
-            } else if (document instanceof Document.Failed failed) {
+            } else if (document instanceof InputDocument.Failed failed) {
                 if (strict) {
                     throw new IOException(failed.reason());
                 }
@@ -94,7 +95,7 @@ public final class UnlabelledArticles {
         console.tell(documents.notices(), documents.replaced());
     }
 
-    private static UnlabelledArticle article(Document.Text document, int number) {
+    private static UnlabelledArticle article(InputDocument.Text document, int number) {
         Article own = document.article();
         Article numbered = new Article("unlabelled " + number + " " + own.id(), own.text(), own.paragraphs());
         return new UnlabelledArticle(numbered, document.labelledSite());

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.write.DetailedRecords;
 import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.io.internal.write.PredictionRecords;
@@ -58,8 +58,8 @@ final class TokenRecords {
     }
 
     /** Formats a record, unless it is so long that it should be {@linkplain #write written} in pieces. */
-    Optional<String> formatIfShort(Document document) {
-        if (document instanceof Document.Text text && text.article().text().length() > LONGEST_HELD) {
+    Optional<String> formatIfShort(InputDocument document) {
+        if (document instanceof InputDocument.Text text && text.article().text().length() > LONGEST_HELD) {
             return Optional.empty();
         }
         StringBuilder record = new StringBuilder();
@@ -68,9 +68,9 @@ final class TokenRecords {
     }
 
     /** Writes a record's tokens, or its failure. An element of a JSON array has no line feed. */
-    <E extends Exception> void write(Document document, Output<E> out) throws E {
-        if (!(document instanceof Document.Text text)) {
-            out.write(failure((Document.Failed) document));
+    <E extends Exception> void write(InputDocument document, Output<E> out) throws E {
+        if (!(document instanceof InputDocument.Text text)) {
+            out.write(failure((InputDocument.Failed) document));
             return;
         }
         switch (format) {
@@ -81,7 +81,7 @@ final class TokenRecords {
     }
 
     /** The empty line keeps plain output aligned with an input that has one text per line. */
-    private String failure(Document.Failed failed) {
+    private String failure(InputDocument.Failed failed) {
         return switch (format) {
             case TEXT -> "\n";
             case CSV, TSV -> row(failed.id(), "", "", "", PredictionRecords.ERROR, "", failed.reason());
@@ -90,7 +90,7 @@ final class TokenRecords {
         };
     }
 
-    private static <E extends Exception> void writeLines(Document.Text record, Output<E> out) throws E {
+    private static <E extends Exception> void writeLines(InputDocument.Text record, Output<E> out) throws E {
         Delimiter lines = new Delimiter("\n");
         for (Paragraph paragraph : paragraphs(record)) {
             out.write(lines.next());
@@ -104,7 +104,7 @@ final class TokenRecords {
         out.write("\n");
     }
 
-    private <E extends Exception> void writeRows(Document.Text record, Output<E> out) throws E {
+    private <E extends Exception> void writeRows(InputDocument.Text record, Output<E> out) throws E {
         for (Paragraph paragraph : paragraphs(record)) {
             tokenize(
                     record,
@@ -120,7 +120,7 @@ final class TokenRecords {
         }
     }
 
-    private <E extends Exception> void writeJson(Document.Text record, Output<E> out) throws E {
+    private <E extends Exception> void writeJson(InputDocument.Text record, Output<E> out) throws E {
         JsonWriter ours = DetailedRecords.withExtracted(JsonRecords.ok(record), record);
         String line = JsonRecords.done(record, Optional.empty(), ours.putJson("tokens", "[" + TOKENS + "]"));
         int place = line.lastIndexOf(TOKENS);
@@ -143,7 +143,7 @@ final class TokenRecords {
     }
 
     /** The reader's paragraph of a line leaves out fastText's labels, which only a model must not see. */
-    private static List<Paragraph> paragraphs(Document.Text record) {
+    private static List<Paragraph> paragraphs(InputDocument.Text record) {
         Article article = record.article();
         return record.origin().format() == Format.LINES && !article.text().isEmpty()
                 ? List.of(new Paragraph(0, 0, 0, article.text().length()))
@@ -151,8 +151,8 @@ final class TokenRecords {
     }
 
     /** Passes on a paragraph's tokens, with offsets into the article's text. */
-    private static <E extends Exception> void tokenize(Document.Text record, Paragraph paragraph, TokenAction<E> action)
-            throws E {
+    private static <E extends Exception> void tokenize(
+            InputDocument.Text record, Paragraph paragraph, TokenAction<E> action) throws E {
         String text = record.article().text();
         int start = paragraph.start();
         Matcher label = LABEL.matcher(text).region(start, paragraph.end());
@@ -173,7 +173,7 @@ final class TokenRecords {
         }
     }
 
-    private static String written(Document.Text record, Token token) {
+    private static String written(InputDocument.Text record, Token token) {
         return record.article().text().substring(token.start(), token.end());
     }
 

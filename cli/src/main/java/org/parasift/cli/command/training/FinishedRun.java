@@ -8,18 +8,18 @@ import java.util.Set;
 import org.parasift.cli.internal.LabelAgreementText;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.internal.report.Findings;
+import org.parasift.train.internal.report.LearningCurve;
+import org.parasift.train.internal.report.Report;
+import org.parasift.train.internal.result.ModelSelection;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.RunDetails;
-import org.parasift.train.internal.run.TrainingOutput;
 import org.parasift.train.internal.tuning.LabelAgreement;
-import org.parasift.train.report.Findings;
-import org.parasift.train.report.LearningCurve;
-import org.parasift.train.report.Report;
 
 /**
  * Describes a run of {@code train} whose model gives each row one label.

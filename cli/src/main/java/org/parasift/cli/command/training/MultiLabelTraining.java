@@ -9,9 +9,9 @@ import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.run.Outcome;
 import org.parasift.train.internal.run.RunDetails;
-import org.parasift.train.internal.run.TrainingOutput;
 import picocli.CommandLine.Option;
 
 /** The options and the output of {@code train --multi-label}. */

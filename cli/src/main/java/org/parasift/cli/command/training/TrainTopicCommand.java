@@ -17,18 +17,18 @@ import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.features.VectorTable;
-import org.parasift.io.Documents;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Scores;
-import org.parasift.train.fit.TooFewRowsException;
-import org.parasift.train.internal.run.TrainingOutput;
-import org.parasift.train.topic.OwnTopicTraining;
-import org.parasift.train.topic.TopicExample;
+import org.parasift.train.internal.fit.TooFewRowsException;
+import org.parasift.train.internal.metrics.Binomial;
+import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.topic.OwnTopicTraining;
+import org.parasift.train.internal.topic.TopicExample;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -177,8 +177,8 @@ public final class TrainTopicCommand extends BaseCommand {
     }
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
-        ReadOptions options = columns.readOptions();
-        try (Documents documents = InputColumns.open(List.of(source), options, console)) {
+        ReadSettings options = columns.readOptions();
+        try (InputDocuments documents = InputColumns.open(List.of(source), options, console)) {
             UnlabelledArticles.read(
                     console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));
         }

@@ -10,8 +10,8 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.TribuoRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.run.Outcome;
-import org.parasift.train.internal.run.TrainingOutput;
 
 /** Names and describes the models that are saved in Tribuo's format. */
 final class TribuoTraining {

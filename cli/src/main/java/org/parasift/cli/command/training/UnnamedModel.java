@@ -19,7 +19,7 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.internal.run.TrainingOutput;
+import org.parasift.train.internal.result.TrainingOutput;
 
 /** Protects a model file that the user has not named. Only a model of the same data may replace it. */
 public final class UnnamedModel {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.cli.output.Console;
 import org.parasift.features.VectorTable;
 import org.parasift.text.Article;
-import org.parasift.train.vectors.VectorFile;
+import org.parasift.train.internal.data.VectorFile;
 import picocli.CommandLine.Option;
 
 /** The option that selects pretrained word vectors. */

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.parasift.cli.internal.TemplateCoverage;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.template.SiteMatches;
 
 /**
@@ -28,7 +28,7 @@ public final class ClientBatches {
     }
 
     /** Counts an article of a batch, unless its text is missing. */
-    public synchronized void add(String batch, Document.Text text) {
+    public synchronized void add(String batch, InputDocument.Text text) {
         if (!text.article().paragraphs().isEmpty()) {
             open.computeIfAbsent(batch, absent -> new SiteMatches()).add(text.templateSiteSupplier(), coverage.sites());
         }

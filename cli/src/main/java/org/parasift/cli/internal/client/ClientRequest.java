@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MarkupSource;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
@@ -42,7 +42,7 @@ public record ClientRequest(
     public static final ClientRequest CLEAN = new ClientRequest(false, false, false, false, "", false, false);
 
     /** Reads the request in a field of a record. A record without one is cleaned. */
-    public static ClientRequest in(Document.Text record, String field) {
+    public static ClientRequest in(InputDocument.Text record, String field) {
         return record.origin()
                 .json()
                 .filter(json -> json.line().contains('"' + field + '"')) // avoids parsing again
@@ -62,15 +62,15 @@ public record ClientRequest(
     }
 
     /** Returns the article that a record holds. A page without text gives an article without paragraphs. */
-    public Document.Text article(Document.Text record, InputOptions input) {
+    public InputDocument.Text article(InputDocument.Text record, InputOptions input) {
         if (!page) {
             return record;
         }
         byte[] bytes = pageBytes(record);
         String html = utf8 ? new String(bytes, StandardCharsets.UTF_8) : decode(bytes, record.id());
-        ReadOptions options = input.readOptions();
+        ReadSettings options = input.readOptions();
         String id = record.id();
-        Document parsed = Document.ofPage(
+        InputDocument parsed = InputDocument.ofPage(
                 id,
                 html,
                 options.whole() || options.wholeRecords(),
@@ -78,9 +78,9 @@ public record ClientRequest(
                 record.origin(),
                 new Notices(),
                 options.markdown());
-        return parsed instanceof Document.Text text
+        return parsed instanceof InputDocument.Text text
                 ? text
-                : new Document.Text(id, ParagraphSplitter.split(id, ""), record.origin());
+                : new InputDocument.Text(id, ParagraphSplitter.split(id, ""), record.origin());
     }
 
     private static String decode(byte[] page, String id) {
@@ -97,7 +97,7 @@ public record ClientRequest(
         }
     }
 
-    private static byte[] pageBytes(Document.Text record) {
+    private static byte[] pageBytes(InputDocument.Text record) {
         try {
             return Base64.getDecoder()
                     .decode(record.origin().json().map(JsonObject::text).orElse(""));

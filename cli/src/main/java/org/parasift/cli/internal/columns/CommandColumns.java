@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnChoice;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.SharedChoice;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.data.Field;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Requests the columns that a command's options and its model name, and reports the {@link ColumnChoice}. */
@@ -29,12 +29,12 @@ public final class CommandColumns {
     }
 
     /** Requests the columns of unlabelled input. */
-    public CommandColumns(Map<String, String> manifest, CommandSpec command, ReadOptions options) {
+    public CommandColumns(Map<String, String> manifest, CommandSpec command, ReadSettings options) {
         this(manifest, command, ColumnRequest.columnsOf(options));
     }
 
     /** Requests them without knowing the command, so that only a text column other than the default counts as given. */
-    CommandColumns(ReadOptions options) {
+    CommandColumns(ReadSettings options) {
         Set<Field> given = options.text().equals(Field.TEXT.usual()) ? Set.of() : Set.of(Field.TEXT);
         this.request = new ColumnRequest(ColumnRequest.columnsOf(options), given, Map.of());
     }

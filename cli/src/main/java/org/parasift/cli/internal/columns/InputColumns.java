@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.parasift.cli.output.Console;
-import org.parasift.io.Documents;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.ColumnSelector;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.columns.SharedChoice;
 import org.parasift.io.internal.columns.StreamColumns;
 import org.parasift.io.internal.columns.TableSource;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /**
  * The columns of unlabelled input. Files share theirs if they agree. Each stream gets its own when its turn comes, so
@@ -21,22 +21,22 @@ import org.parasift.io.internal.columns.TableSource;
  */
 public final class InputColumns implements ColumnSelector {
     private final CommandColumns columns;
-    private final ReadOptions requested;
-    private final UnaryOperator<ReadOptions> complete;
+    private final ReadSettings requested;
+    private final UnaryOperator<ReadSettings> complete;
     private final Console console;
     private final Choice files;
 
     /** The choices for the inputs that do not share that of the files. */
     private final Map<String, Choice> own = new ConcurrentHashMap<>();
 
-    private record Choice(SharedChoice columns, ReadOptions options) {}
+    private record Choice(SharedChoice columns, ReadSettings options) {}
 
     /** Examines the files. {@code complete} adds the command's other options to those that were chosen for a stream. */
     public InputColumns(
             CommandColumns columns,
             List<TableSource> tables,
-            ReadOptions requested,
-            UnaryOperator<ReadOptions> complete,
+            ReadSettings requested,
+            UnaryOperator<ReadSettings> complete,
             Console console) {
         this.columns = columns;
         this.requested = requested;
@@ -46,10 +46,10 @@ public final class InputColumns implements ColumnSelector {
     }
 
     /** Opens articles that accompany a command's main input. A text column other than the default is never replaced. */
-    public static Documents open(List<String> names, ReadOptions options, Console console) throws IOException {
+    public static InputDocuments open(List<String> names, ReadSettings options, Console console) throws IOException {
         InputColumns chosen = new InputColumns(
                 new CommandColumns(options), InputTables.files(names, options), options, same -> same, console);
-        return Documents.open(names, chosen.forFiles(), console.in()).selectingColumns(chosen);
+        return InputDocuments.open(names, chosen.forFiles(), console.in()).selectingColumns(chosen);
     }
 
     private Choice choose(List<TableSource> tables) {
@@ -58,7 +58,7 @@ public final class InputColumns implements ColumnSelector {
     }
 
     /** Returns the requested options with the columns of the files. */
-    public ReadOptions forFiles() {
+    public ReadSettings forFiles() {
         return files.options();
     }
 
@@ -73,7 +73,7 @@ public final class InputColumns implements ColumnSelector {
     }
 
     @Override
-    public Selection select(String name, InputStream bytes, ReadOptions options) throws IOException {
+    public Selection select(String name, InputStream bytes, ReadSettings options) throws IOException {
         boolean isPipe = InputTables.isPipe(name);
         if (!InputTables.mayHaveColumns(options.format())
                 || (!isPipe && files.columns().fits(name, options, columns.request()))) {
@@ -81,7 +81,7 @@ public final class InputColumns implements ColumnSelector {
         }
         InputStream whole = bytes;
         // A command that needs two readings opens a file, or a copy of standard input, again.
-        if (isPipe && (!name.equals(Documents.STANDARD_INPUT) || !own.containsKey(name))) {
+        if (isPipe && (!name.equals(InputDocuments.STANDARD_INPUT) || !own.containsKey(name))) {
             whole = StreamColumns.open(
                     name, bytes, options, columns.request(), start -> own.put(name, choose(List.of(start))));
         } else if (!own.containsKey(name)) {

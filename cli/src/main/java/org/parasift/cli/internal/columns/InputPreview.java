@@ -16,9 +16,9 @@ import java.util.Set;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.columns.InputTables;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.OwnFormat;
@@ -32,7 +32,7 @@ public final class InputPreview {
      * represents those of its folder that have the same suffix. Only the first pipe is examined, because a writer may fill
      * several pipes one after another.
      */
-    public Map<OutputFormat, String> formats(List<String> names, ReadOptions options, InputStream standardInput)
+    public Map<OutputFormat, String> formats(List<String> names, ReadSettings options, InputStream standardInput)
             throws IOException {
         Map<OutputFormat, String> formats = new LinkedHashMap<>();
         for (String name : names) {
@@ -54,7 +54,7 @@ public final class InputPreview {
         return Optional.ofNullable(pipes.get(name));
     }
 
-    private static List<String> representatives(String name, ReadOptions options) throws IOException {
+    private static List<String> representatives(String name, ReadSettings options) throws IOException {
         if (!Files.isDirectory(Path.of(name))) {
             return List.of(name);
         }
@@ -72,7 +72,7 @@ public final class InputPreview {
         return files;
     }
 
-    private static Optional<OutputFormat> ofFile(String file, ReadOptions options) {
+    private static Optional<OutputFormat> ofFile(String file, ReadSettings options) {
         try (BufferedInputStream in = new BufferedInputStream(Files.newInputStream(Path.of(file)))) {
             return OwnFormat.of(in, file, options);
         } catch (IOException e) {

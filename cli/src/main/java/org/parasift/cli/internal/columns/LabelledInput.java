@@ -22,8 +22,8 @@ import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.columns.LabelledReader;
-import org.parasift.train.internal.columns.TrainingColumns;
+import org.parasift.train.internal.data.LabelledReader;
+import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**

@@ -18,7 +18,7 @@ import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.internal.WholeLinesOption;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 
@@ -34,7 +34,7 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
     private static final String INDENT = "     ";
 
     /** Returns the summary of an article, followed by a blank line. */
-    public String of(Document.Text document) {
+    public String of(InputDocument.Text document) {
         Article article = document.article();
         ParagraphClassifier configured = document.configure(classifier);
         CleanedArticle cleaned =

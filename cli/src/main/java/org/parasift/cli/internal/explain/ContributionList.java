@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.classify.Reason;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.report.Wording;
+import org.parasift.train.internal.report.Wording;
 
 /**
  * Formats the contributions to a score.

@@ -7,7 +7,7 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.Reason;
 import org.parasift.cli.output.MultiLabelText;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 
@@ -17,7 +17,7 @@ import org.parasift.text.Article;
  * @param requested the labels to explain; if empty, the predicted ones, or else the most probable one
  */
 public record LabelExplanations(MultiLabelClassifier classifier, List<String> requested, ContributionList list) {
-    public String of(Document.Text document) {
+    public String of(InputDocument.Text document) {
         Article article = document.article();
         MultiLabelPrediction prediction = classifier.predict(article);
         StringBuilder out = new StringBuilder(document.id() + ": " + article.text() + "\n");

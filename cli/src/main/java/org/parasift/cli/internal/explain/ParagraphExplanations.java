@@ -24,14 +24,14 @@ import org.parasift.classify.TopicModel;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Figures;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.write.DetailedRecords;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.report.Context;
+import org.parasift.train.internal.report.Context;
 
 /** Explains an article's topic, and the predictions for its paragraphs and segments. */
 public final class ParagraphExplanations {
@@ -61,7 +61,7 @@ public final class ParagraphExplanations {
     }
 
     /** Returns the explanation of an article. Throws {@link InputException} if it lacks the selected paragraph. */
-    public String of(Document.Text document) {
+    public String of(InputDocument.Text document) {
         Article article = document.article();
         int all = article.paragraphs().size();
         if (paragraph != null && (paragraph < 0 || paragraph >= all)) {
@@ -138,7 +138,7 @@ public final class ParagraphExplanations {
 
     /** Returns the explanation of its segments for each paragraph that has several. */
     private Map<Integer, String> explainSegments(
-            Document.Text document, ParagraphClassifier own, CleanedArticle cleaned) {
+            InputDocument.Text document, ParagraphClassifier own, CleanedArticle cleaned) {
         if (cleaned.segments().size() == cleaned.verdicts().size()) {
             return Map.of();
         }
@@ -164,7 +164,7 @@ public final class ParagraphExplanations {
     }
 
     private String describe(
-            Document.Text document, Model read, List<Explanation> segments, Map<Paragraph, String> reasons) {
+            InputDocument.Text document, Model read, List<Explanation> segments, Map<Paragraph, String> reasons) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < segments.size(); i++) {
             Verdict verdict = segments.get(i).verdict();
@@ -192,7 +192,8 @@ public final class ParagraphExplanations {
                 + "\nit matches lines with " + lines + " “" + oneLine(template.line()) + "”\n\n";
     }
 
-    private void explainTopic(StringBuilder text, Document.Text document, ParagraphClassifier configured, Topic topic) {
+    private void explainTopic(
+            StringBuilder text, InputDocument.Text document, ParagraphClassifier configured, Topic topic) {
         TopicModel filter = configured.model().topicModel().orElseThrow();
         text.append(document.id() + (document.title().isEmpty() ? "" : ": " + oneLine(document.title())) + "\n");
         text.append("topic: " + topic.status().field());

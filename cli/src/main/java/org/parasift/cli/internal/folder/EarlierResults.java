@@ -8,9 +8,9 @@ import java.util.HashSet;
 import java.util.Set;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /**
  * Recognizes the results that an earlier in-place run wrote next to files that it could not replace, such as {@code a.docx.txt}.
@@ -19,19 +19,19 @@ import org.parasift.io.document.ReadOptions;
  */
 public final class EarlierResults {
     private final OutputFolder folder;
-    private final ReadOptions options;
+    private final ReadSettings options;
     private final Set<Path> files = new HashSet<>();
 
     /** The file of an emptied article is read as a failure, which has no origin to compare. */
-    private final Set<Document> failures = new HashSet<>();
+    private final Set<InputDocument> failures = new HashSet<>();
 
-    public EarlierResults(OutputFolder folder, ReadOptions options) {
+    public EarlierResults(OutputFolder folder, ReadSettings options) {
         this.folder = folder;
         this.options = options;
     }
 
     /** Returns whether an article's file already has this result, and remembers the file if so. */
-    public boolean recognize(Document.Text source, RecordFile name, String result) throws IOException {
+    public boolean recognize(InputDocument.Text source, RecordFile name, String result) throws IOException {
         if (!folder.has(name.path(), result.getBytes(StandardCharsets.UTF_8))) {
             return false;
         }
@@ -41,8 +41,8 @@ public final class EarlierResults {
             return false; // the source is only linked into the folder, or is that file itself
         }
         files.add(file);
-        try (Documents documents = ArticleIO.open(file, options)) {
-            if (documents.hasNext() && documents.next() instanceof Document.Failed failure) {
+        try (InputDocuments documents = ArticleIO.open(file, options)) {
+            if (documents.hasNext() && documents.next() instanceof InputDocument.Failed failure) {
                 failures.add(failure);
             }
         }
@@ -50,8 +50,8 @@ public final class EarlierResults {
     }
 
     /** Returns whether a record was read from a file that has been recognized. */
-    public boolean contains(Document document) {
-        return document instanceof Document.Text text
+    public boolean contains(InputDocument document) {
+        return document instanceof InputDocument.Text text
                 ? !files.isEmpty() && files.contains(Path.of(text.origin().file()))
                 : failures.contains(document);
     }

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /**
  * Chooses each record's file for {@code --out-dir}. A file that is cleaned in place keeps its name, and any other is named after the
@@ -22,13 +22,13 @@ public final class FolderNames {
     private final FolderTarget target;
     private final Path folder;
     private final OutputFolder files;
-    private final ReadOptions options;
+    private final ReadSettings options;
     private final OutputFormat format;
 
     /** For each input file in the folder, why it cannot be cleaned in place. */
     private final Map<String, Optional<String>> obstacles = new ConcurrentHashMap<>();
 
-    public FolderNames(FolderTarget target, ReadOptions options, OutputFormat format) {
+    public FolderNames(FolderTarget target, ReadSettings options, OutputFormat format) {
         this.target = target;
         this.folder = target.path();
         this.files = target.files();
@@ -36,9 +36,10 @@ public final class FolderNames {
         this.format = format;
     }
 
-    public RecordFile of(Document document) {
+    public RecordFile of(InputDocument document) {
         String byId = byId(document);
-        if (!(document instanceof Document.Text text) || text.origin().file().equals(Documents.STANDARD_INPUT)) {
+        if (!(document instanceof InputDocument.Text text)
+                || text.origin().file().equals(InputDocuments.STANDARD_INPUT)) {
             return new RecordFile(byId, false, Optional.empty());
         }
         Path source = Path.of(text.origin().file());
@@ -52,10 +53,10 @@ public final class FolderNames {
     }
 
     /** Only a record that is written as Markdown gets its suffix, because other text is not escaped. */
-    private String byId(Document document) {
+    private String byId(InputDocument document) {
         String name = files.name(document);
         boolean markdown = format == OutputFormat.TEXT
-                && document instanceof Document.Text text
+                && document instanceof InputDocument.Text text
                 && text.origin().structure().isPresent();
         return markdown ? name.substring(0, name.length() - format.suffix().length()) + ".md" : name;
     }
@@ -65,7 +66,7 @@ public final class FolderNames {
         return Files.isRegularFile(file) && OverwriteGuard.same(file, source);
     }
 
-    private Optional<String> obstacle(Document.Origin origin) {
+    private Optional<String> obstacle(InputDocument.Origin origin) {
         if (InPlaceCleaning.isConverted(origin.file(), format) || !InPlaceCleaning.isOwnFormat(origin, format)) {
             return Optional.of(InPlaceCleaning.OTHER_FORMAT); // without reading the file again
         }

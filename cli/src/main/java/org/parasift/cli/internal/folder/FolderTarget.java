@@ -14,7 +14,7 @@ import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -105,7 +105,7 @@ public final class FolderTarget implements Closeable {
             boolean anyway,
             @Nullable OutputFiles checkpointed,
             boolean writesOthers,
-            ReadOptions options)
+            ReadSettings options)
             throws IOException {
         keepsFiles = resume && !writesOthers;
         resumesByCount = checkpointed != null && checkpointed.records() > 0;
@@ -122,7 +122,7 @@ public final class FolderTarget implements Closeable {
         }
     }
 
-    private void refuseOtherRun(boolean differs, ReadOptions options) throws IOException {
+    private void refuseOtherRun(boolean differs, ReadSettings options) throws IOException {
         String choices = "--anyway to keep its files, or omit --resume to write them again";
         if (differs) {
             String found = "left by a run with other inputs, options or model";

@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.parasift.cli.command.options.OverwriteGuard;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** Decides whether cleaned output may replace its input: only if nothing but boilerplate would be lost. */
 public final class InPlaceCleaning {
@@ -24,7 +24,7 @@ public final class InPlaceCleaning {
     private InPlaceCleaning() {}
 
     /** Returns whether an output folder is an input, or holds an input file that it would replace. */
-    public static boolean replacesInput(Path folder, List<String> inputs, ReadOptions options, OutputFormat to)
+    public static boolean replacesInput(Path folder, List<String> inputs, ReadSettings options, OutputFormat to)
             throws IOException {
         if (!Files.isDirectory(folder)) {
             return false;
@@ -46,7 +46,7 @@ public final class InPlaceCleaning {
 
     /** Returns whether an output file is this input. */
     public static boolean isInput(Path output, String input) {
-        return !input.equals(Documents.STANDARD_INPUT)
+        return !input.equals(InputDocuments.STANDARD_INPUT)
                 && Files.isRegularFile(output)
                 && !AtomicFile.isDevice(output)
                 && OverwriteGuard.same(output, Path.of(input));
@@ -62,18 +62,18 @@ public final class InPlaceCleaning {
      *
      * @param singleRecord whether the output holds only one of the file's records
      */
-    public static Optional<String> obstacle(String file, ReadOptions options, OutputFormat to, boolean singleRecord)
+    public static Optional<String> obstacle(String file, ReadSettings options, OutputFormat to, boolean singleRecord)
             throws IOException {
         if (file.toLowerCase(Locale.ROOT).matches(".*\\.(gz|zst|xz|br)")) {
             return Optional.of("it is compressed");
         }
-        try (Documents documents = Documents.open(List.of(file), options, InputStream.nullInputStream())) {
+        try (InputDocuments documents = InputDocuments.open(List.of(file), options, InputStream.nullInputStream())) {
             for (int i = 0; documents.hasNext(); i++) {
-                Document document = documents.next();
-                if (document instanceof Document.Failed failure) {
+                InputDocument document = documents.next();
+                if (document instanceof InputDocument.Failed failure) {
                     return Optional.of("a record would be lost: " + failure.reason());
                 }
-                if (document instanceof Document.Text text && !isOwnFormat(text.origin(), to)) {
+                if (document instanceof InputDocument.Text text && !isOwnFormat(text.origin(), to)) {
                     return Optional.of(OTHER_FORMAT);
                 }
                 if (singleRecord && (i > 0 || isInArray(document))) {
@@ -84,12 +84,13 @@ public final class InPlaceCleaning {
         }
     }
 
-    private static boolean isInArray(Document document) {
-        return document instanceof Document.Text text && isJsonAfter(text.origin(), before -> before.contains("["));
+    private static boolean isInArray(InputDocument document) {
+        return document instanceof InputDocument.Text text
+                && isJsonAfter(text.origin(), before -> before.contains("["));
     }
 
     /** Returns whether a record is written in the format that it was read in. */
-    static boolean isOwnFormat(Document.Origin origin, OutputFormat to) {
+    static boolean isOwnFormat(InputDocument.Origin origin, OutputFormat to) {
         return switch (to) {
             case CSV -> origin.format() == Format.CSV;
             case TSV -> origin.format() == Format.TSV;
@@ -102,7 +103,7 @@ public final class InPlaceCleaning {
         };
     }
 
-    private static boolean isJsonAfter(Document.Origin origin, Predicate<String> before) {
+    private static boolean isJsonAfter(InputDocument.Origin origin, Predicate<String> before) {
         return origin.format() == Format.JSONL
                 && origin.json()
                         .or(() -> origin.rows().stream().findFirst().flatMap(TableRow::json))

@@ -12,10 +12,10 @@ import java.util.Locale;
 import java.util.Set;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** Distinguishes the results of an earlier run from other files, in an output folder that has no record of a run. */
 final class UnrecordedResults {
@@ -34,14 +34,14 @@ final class UnrecordedResults {
      * Returns whether a folder or its subfolders have a file that is named after a record of the input. A pipe cannot be
      * read in advance, so then every file with the suffix of the results counts, unless it is named as documentation.
      */
-    boolean existIn(Path folder, OutputFolder files, ReadOptions options) throws IOException {
+    boolean existIn(Path folder, OutputFolder files, ReadSettings options) throws IOException {
         collect(folder);
         if (names.isEmpty() || !inputs.stream().allMatch(UnrecordedResults::isRereadable)) {
             return names.stream().anyMatch(name -> !isDocumentation(name));
         }
-        try (Documents documents = Documents.open(inputs, options, InputStream.nullInputStream())) {
+        try (InputDocuments documents = InputDocuments.open(inputs, options, InputStream.nullInputStream())) {
             while (documents.hasNext()) {
-                if (documents.next() instanceof Document.Text text) {
+                if (documents.next() instanceof InputDocument.Text text) {
                     String name = files.name(text);
                     if (names.contains(name.substring(name.lastIndexOf('/') + 1))) {
                         return true;
@@ -72,10 +72,10 @@ final class UnrecordedResults {
 
     private static boolean isRereadable(String input) {
         Path path = Path.of(input);
-        return !input.equals(Documents.STANDARD_INPUT) && (Files.isRegularFile(path) || Files.isDirectory(path));
+        return !input.equals(InputDocuments.STANDARD_INPUT) && (Files.isRegularFile(path) || Files.isDirectory(path));
     }
 
     private static boolean isDocumentation(String name) {
-        return Documents.isIgnored(Format.withoutSuffix(name).toUpperCase(Locale.ROOT));
+        return InputDocuments.isIgnored(Format.withoutSuffix(name).toUpperCase(Locale.ROOT));
     }
 }

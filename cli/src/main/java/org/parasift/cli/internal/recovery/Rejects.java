@@ -14,8 +14,8 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.OriginalRecords;
 import picocli.CommandLine.Model.CommandSpec;
@@ -70,12 +70,12 @@ public final class Rejects implements Closeable {
         return !isFolder && (named == null || named == OutputFormat.CSV || named == OutputFormat.TSV);
     }
 
-    public void expect(Document.Text text) {
+    public void expect(InputDocument.Text text) {
         records(text).expect(text);
     }
 
     /** Receives every article in order, since a table gets its header even if none is rejected. */
-    public void write(Document.Text text, boolean rejected, OverwriteGuard guard) throws IOException {
+    public void write(InputDocument.Text text, boolean rejected, OverwriteGuard guard) throws IOException {
         if (folder == null) {
             out.write(array.next(records(text).next(text, rejected)));
         } else if (rejected) {
@@ -84,7 +84,7 @@ public final class Rejects implements Closeable {
     }
 
     /** Receives an article that an interrupted run has finished. */
-    public void skip(Document.Text text) throws IOException {
+    public void skip(InputDocument.Text text) throws IOException {
         if (folder == null) {
             records(text).next(text, false);
             if (outputs != null) {
@@ -110,7 +110,7 @@ public final class Rejects implements Closeable {
         }
     }
 
-    private OriginalRecords records(Document.Text first) {
+    private OriginalRecords records(InputDocument.Text first) {
         if (records == null) {
             records = new OriginalRecords(
                     named == null ? OriginalRecords.closestTo(first.origin().format()) : named, csvSafe);

@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.write.OriginalRecords;
 
 /**
@@ -42,7 +42,7 @@ final class RejectsFolder implements Closeable {
     }
 
     /** Saves a rejected article. */
-    void add(Document.Text text, OverwriteGuard guard) throws IOException {
+    void add(InputDocument.Text text, OverwriteGuard guard) throws IOException {
         if (isAlreadyCopied(text)) {
             return;
         }
@@ -64,7 +64,7 @@ final class RejectsFolder implements Closeable {
     }
 
     /** Reserves the file of an article that an interrupted run has finished, if that run rejected it. */
-    void skip(Document.Text text) throws IOException {
+    void skip(InputDocument.Text text) throws IOException {
         String name = name(text);
         int number = numbers.getOrDefault(name, 0) + 1;
         String file = NumberedNames.of(name, number);
@@ -79,33 +79,33 @@ final class RejectsFolder implements Closeable {
         folder.flush();
     }
 
-    private boolean isAlreadyCopied(Document.Text text) {
+    private boolean isAlreadyCopied(InputDocument.Text text) {
         return isCopiedWhole(text) && text.origin().file().equals(lastSource);
     }
 
-    private static boolean isCopiedWhole(Document.Text text) {
+    private static boolean isCopiedWhole(InputDocument.Text text) {
         Format input = text.origin().format();
         boolean exported = !text.origin().rows().isEmpty(); // the other articles of a press export may be kept
         return (input == Format.HTML || input == Format.MHTML) && !exported && Files.isRegularFile(source(text));
     }
 
-    private String name(Document.Text text) {
+    private String name(InputDocument.Text text) {
         return isCopiedWhole(text)
                 ? text.origin().folder() + source(text).getFileName()
                 : folder.name(text) + format(text).suffix();
     }
 
-    private byte[] content(Document.Text text) throws IOException {
+    private byte[] content(InputDocument.Text text) throws IOException {
         return isCopiedWhole(text)
                 ? Files.readAllBytes(source(text))
                 : OriginalRecords.file(text, format(text), csvSafe);
     }
 
-    private static Path source(Document.Text text) {
+    private static Path source(InputDocument.Text text) {
         return Path.of(text.origin().file());
     }
 
-    private static OutputFormat format(Document.Text text) {
+    private static OutputFormat format(InputDocument.Text text) {
         return OriginalRecords.closestTo(text.origin().format());
     }
 

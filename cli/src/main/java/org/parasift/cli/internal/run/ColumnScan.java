@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.document.InputDocument;
 
 /** Finds the columns of a table output before it is written, because later records may have more than the first. */
 public final class ColumnScan {
@@ -25,7 +25,8 @@ public final class ColumnScan {
     }
 
     /** Reads the input once in advance. Does nothing for a pipe, or for one file whose records all have the same columns. */
-    public static void run(InputReadings readings, InputOptions input, Consumer<Document> expect) throws IOException {
+    public static void run(InputReadings readings, InputOptions input, Consumer<InputDocument> expect)
+            throws IOException {
         List<String> names = input.names();
         if (!isRereadable(names)) {
             return;
@@ -33,9 +34,9 @@ public final class ColumnScan {
         boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));
         try (InputReadings.Reading documents = readings.open()) {
             while (documents.hasNext()) {
-                Document document = documents.next();
+                InputDocument document = documents.next();
                 if (oneFile
-                        && document instanceof Document.Text text
+                        && document instanceof InputDocument.Text text
                         && FIXED_COLUMNS.contains(text.origin().format())) {
                     return;
                 }

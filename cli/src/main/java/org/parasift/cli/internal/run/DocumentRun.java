@@ -17,12 +17,12 @@ import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.Layout;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.io.internal.write.Layout;
 import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
@@ -34,25 +34,25 @@ import org.parasift.train.corpus.InputException;
 public final class DocumentRun {
     /** Receives finished records in order. */
     public interface Sink<R> {
-        void write(Document document, R record) throws IOException;
+        void write(InputDocument document, R record) throws IOException;
 
         /** Receives an article that was read but could not be processed, before its failure is written. */
-        default void failed(Document.Text text) throws IOException {}
+        default void failed(InputDocument.Text text) throws IOException {}
 
         /** Returns whether a record is to be neither written nor reported as a failure. Called in input order. */
-        default boolean ignores(Document document) {
+        default boolean ignores(InputDocument document) {
             return false;
         }
 
         /** Skips a record that an interrupted run has written. */
-        default void skip(Document document) throws IOException {}
+        default void skip(InputDocument document) throws IOException {}
 
         /** Called after the last record. */
-        default void end(Documents documents) throws IOException {}
+        default void end(InputDocuments documents) throws IOException {}
     }
 
     /** A processed record. The document is the one that was read, or its failure. */
-    private record Done<R>(Document read, Document document, R record) {}
+    private record Done<R>(InputDocument read, InputDocument document, R record) {}
 
     /** A processed record, with the checksum of its input if the run has checkpoints. */
     private record Checked<R>(Done<R> done, long checksum) {}
@@ -68,7 +68,7 @@ public final class DocumentRun {
     private final Map<Layout, Long> layouts = new EnumMap<>(Layout.class);
     private final Set<String> rescued = new HashSet<>();
     private InputReadings readings;
-    private Consumer<Document.Text> observer = text -> {};
+    private Consumer<InputDocument.Text> observer = text -> {};
     private Workload workload = Workload.FAST;
     private long before;
     private long records;
@@ -123,17 +123,17 @@ public final class DocumentRun {
     }
 
     /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
-    public <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
+    public <R> int run(Function<InputDocument, R> work, Sink<R> sink) throws IOException {
         boolean hasUnreadRest;
         try (progress;
                 InputReadings.Reading documents = readings.open();
                 OrderedTasks<Checked<R>> tasks =
                         new OrderedTasks<>(input.threads(), done -> write(done, sink, documents))) {
-            Documents reader = documents.reader();
+            InputDocuments reader = documents.reader();
             reader.onIdle(() -> tasks.flush(reader::isInputReady, () -> flush(console, files)));
             skip(documents, sink);
             while (documents.hasNext()) {
-                Document document = documents.next();
+                InputDocument document = documents.next();
                 tasks.submit(
                         Math.max(size(document), workload.minSize()),
                         () -> new Checked<>(done(document, work), files == null ? 0 : RecordChecksum.of(document)));
@@ -156,9 +156,9 @@ public final class DocumentRun {
     }
 
     /** Estimates the memory and work that a record needs, in chars. */
-    public static long size(Document document) {
-        if (!(document instanceof Document.Text text)) {
-            return ((Document.Failed) document).source().length();
+    public static long size(InputDocument document) {
+        if (!(document instanceof InputDocument.Text text)) {
+            return ((InputDocument.Failed) document).source().length();
         }
         long size = text.origin().json().map(json -> json.line().length()).orElse(0);
         for (TableRow row : text.origin().rows()) {
@@ -207,7 +207,7 @@ public final class DocumentRun {
         failed = files.failed();
         console.counts().failedBefore(failed);
         for (long i = 0; i < files.records() && documents.hasNext(); i++) {
-            Document document = documents.next();
+            InputDocument document = documents.next();
             count(document);
             addToChecksum(document, RecordChecksum.of(document));
             if (!sink.ignores(document)) {
@@ -233,22 +233,22 @@ public final class DocumentRun {
                 + " read (expected the same input and --largest-record, or start again without --resume)");
     }
 
-    private void addToChecksum(Document read, long checksum) {
-        String columns = read instanceof Document.Text text
+    private void addToChecksum(InputDocument read, long checksum) {
+        String columns = read instanceof InputDocument.Text text
                 ? input.changesIn(text.origin().file())
                 : "";
         inputChecksum = (inputChecksum + checksum + columns.hashCode() + 1) * MULTIPLIER;
     }
 
     /** Processes an article that an interrupted run has already counted. Returns nothing if it fails, as it may have then. */
-    public static <R> Optional<R> repeat(Document.Text article, Function<Document.Text, R> work) {
-        Function<Document, Optional<R>> unlessFailed =
-                document -> document instanceof Document.Text text ? Optional.of(work.apply(text)) : Optional.empty();
+    public static <R> Optional<R> repeat(InputDocument.Text article, Function<InputDocument.Text, R> work) {
+        Function<InputDocument, Optional<R>> unlessFailed = document ->
+                document instanceof InputDocument.Text text ? Optional.of(work.apply(text)) : Optional.empty();
         return done(article, unlessFailed).record();
     }
 
     /** Turns a record that is rejected or exhausts the heap into a failed record. */
-    private static <R> Done<R> done(Document document, Function<Document, R> work) {
+    private static <R> Done<R> done(InputDocument document, Function<InputDocument, R> work) {
         String reason;
         try {
             return new Done<>(document, document, work.apply(document));
@@ -256,22 +256,22 @@ public final class DocumentRun {
             reason = String.valueOf(e.getMessage());
         } catch (OutOfMemoryError e) {
             // This record's memory is collectable by now, and the others may need less.
-            int paragraphs = document instanceof Document.Text text
+            int paragraphs = document instanceof InputDocument.Text text
                     ? text.article().paragraphs().size()
                     : 0;
             reason = document.id() + ": out of memory with " + NumberFormats.count(paragraphs, "paragraph")
                     + " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
         }
-        Document failure = document instanceof Document.Text text
+        InputDocument failure = document instanceof InputDocument.Text text
                 ? RemovedRecord.asFailure(text, reason)
-                : new Document.Failed(document.id(), reason);
+                : new InputDocument.Failed(document.id(), reason);
         return new Done<>(document, failure, work.apply(failure));
     }
 
     private <R> void write(Checked<R> checked, Sink<R> sink, InputReadings.Reading documents) throws IOException {
         Done<R> done = checked.done();
         boolean wanted = !sink.ignores(done.read());
-        if (wanted && done.document() instanceof Document.Failed failure) {
+        if (wanted && done.document() instanceof InputDocument.Failed failure) {
             if (replacesInput) {
                 throw new IOException(failure.reason() + "; the input was left unchanged");
             }
@@ -279,7 +279,7 @@ public final class DocumentRun {
                 throw new IOException(failure.reason());
             }
             fail(failure.reason());
-            if (done.read() instanceof Document.Text text) {
+            if (done.read() instanceof InputDocument.Text text) {
                 sink.failed(text);
             }
         }
@@ -304,13 +304,13 @@ public final class DocumentRun {
         console.complain(reason);
     }
 
-    private void count(Document document) {
+    private void count(InputDocument document) {
         records++;
         console.counts().add(1);
         if (rescue.lists(document.id())) {
             rescued.add(document.id());
         }
-        if (document instanceof Document.Text text) {
+        if (document instanceof InputDocument.Text text) {
             observer.accept(text);
             if (text.origin().format() == Format.TEXT) {
                 layouts.merge(Layout.of(text.article()), 1L, Long::sum);

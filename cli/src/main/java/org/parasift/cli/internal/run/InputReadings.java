@@ -13,10 +13,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.output.Console;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.binary.TemporaryFile;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -37,19 +37,19 @@ public final class InputReadings implements Closeable {
     private @Nullable Recording recording;
 
     /** All records, and the reader that has finished reading them. */
-    private record Recording(List<Document> records, Documents reader) {}
+    private record Recording(List<InputDocument> records, InputDocuments reader) {}
 
     /** One pass over the records. */
     public interface Reading extends Closeable {
         boolean hasNext();
 
-        Document next();
+        InputDocument next();
 
         /** Returns the fraction read so far, or a negative number if it is unknown. */
         double share();
 
         /** Returns the reader, which has the warnings and the header once all records are read. */
-        Documents reader();
+        InputDocuments reader();
     }
 
     private InputReadings(Console console, InputOptions input, boolean repeated, long memory) {
@@ -74,7 +74,7 @@ public final class InputReadings implements Closeable {
         for (String name : input.names()) {
             Path path = Path.of(name);
             boolean pipe = Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
-            if (pipe && !name.equals(Documents.STANDARD_INPUT)) {
+            if (pipe && !name.equals(InputDocuments.STANDARD_INPUT)) {
                 throw new InputException(
                         name, 0, "a pipe or device", "a file, a folder or -, because templates need two readings");
             }
@@ -87,7 +87,7 @@ public final class InputReadings implements Closeable {
         if (recording != null) {
             return new Replay(recording);
         }
-        boolean spools = repeated && input.names().contains(Documents.STANDARD_INPUT);
+        boolean spools = repeated && input.names().contains(InputDocuments.STANDARD_INPUT);
         return new Parsing(input.open(spools ? spooled() : input.standardInput(console)));
     }
 
@@ -110,12 +110,12 @@ public final class InputReadings implements Closeable {
     }
 
     /** Estimates the heap that a record occupies, assuming two bytes per char. */
-    private static long bytes(Document document) {
-        if (!(document instanceof Document.Text text)) {
-            Document.Failed failed = (Document.Failed) document;
+    private static long bytes(InputDocument document) {
+        if (!(document instanceof InputDocument.Text text)) {
+            InputDocument.Failed failed = (InputDocument.Failed) document;
             return RECORD_BYTES + 2L * failed.source().length() + bytes(failed.rows());
         }
-        Document.Origin origin = text.origin();
+        InputDocument.Origin origin = text.origin();
         long article = 2L * text.article().text().length()
                 + (long) OBJECT_BYTES * text.article().paragraphs().size();
         long json = origin.json()
@@ -138,11 +138,11 @@ public final class InputReadings implements Closeable {
 
     /** Reads the input, and records it unless it turns out to be too large. */
     private final class Parsing implements Reading {
-        private final Documents reader;
-        private final ArrayList<Document> records = new ArrayList<>();
+        private final InputDocuments reader;
+        private final ArrayList<InputDocument> records = new ArrayList<>();
         private long held;
 
-        Parsing(Documents reader) {
+        Parsing(InputDocuments reader) {
             this.reader = reader;
         }
 
@@ -156,15 +156,15 @@ public final class InputReadings implements Closeable {
         }
 
         @Override
-        public Document next() {
-            Document document = reader.next();
+        public InputDocument next() {
+            InputDocument document = reader.next();
             if (memory > 0) {
                 record(document);
             }
             return document;
         }
 
-        private void record(Document document) {
+        private void record(InputDocument document) {
             records.add(document);
             held += bytes(document);
             if (held > memory) {
@@ -180,7 +180,7 @@ public final class InputReadings implements Closeable {
         }
 
         @Override
-        public Documents reader() {
+        public InputDocuments reader() {
             return reader;
         }
 
@@ -204,7 +204,7 @@ public final class InputReadings implements Closeable {
         }
 
         @Override
-        public Document next() {
+        public InputDocument next() {
             return recording.records().get(next++);
         }
 
@@ -214,7 +214,7 @@ public final class InputReadings implements Closeable {
         }
 
         @Override
-        public Documents reader() {
+        public InputDocuments reader() {
             return recording.reader();
         }
 

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 
 /** Sums up what a record's result depends on, so that {@code --resume} notices a changed input. */
 public final class RecordChecksum {
@@ -16,17 +16,17 @@ public final class RecordChecksum {
     private RecordChecksum() {}
 
     /** Returns the checksum of a record. */
-    public static long of(Document document) {
+    public static long of(InputDocument document) {
         RecordChecksum checksum = new RecordChecksum();
         checksum.add(document.id());
-        if (document instanceof Document.Text text) {
+        if (document instanceof InputDocument.Text text) {
             checksum.add(text);
         }
         return checksum.sum.getValue();
     }
 
-    private void add(Document.Text text) {
-        Document.Origin origin = text.origin();
+    private void add(InputDocument.Text text) {
+        InputDocument.Origin origin = text.origin();
         if (origin.json().isPresent()) {
             add(origin.json().get().line());
         } else {

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.Run;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.Documents;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** Tests where {@code classify} writes the headlines of press exports. */
 class ExportTitleColumnTest {
@@ -147,7 +147,7 @@ class ExportTitleColumnTest {
 
     private static String predictions(List<String> names, InputStream standardInput) throws IOException {
         StringBuilder table = new StringBuilder();
-        try (Documents documents = Documents.open(names, ReadOptions.DEFAULT, standardInput)) {
+        try (InputDocuments documents = InputDocuments.open(names, ReadSettings.DEFAULT, standardInput)) {
             ArticleIO.writePredictions(documents, ArticleCleaner.builtIn(), PredictionFormat.CSV, table);
         }
         return table.toString();

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.Run;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.CleanedRecords;
 
 /** In the tables below, a slash is a line feed and a tilde is a carriage return. */
@@ -177,9 +177,9 @@ class TableOutputTest {
         List<String> last = new ArrayList<>();
         for (boolean resumed : List.of(false, true)) {
             CleanedRecords records = new CleanedRecords(OutputFormat.CSV, false);
-            try (Documents documents = ArticleIO.open(in)) {
-                Document.Text first = (Document.Text) documents.next();
-                Document.Text second = (Document.Text) documents.next();
+            try (InputDocuments documents = ArticleIO.open(in)) {
+                InputDocument.Text first = (InputDocument.Text) documents.next();
+                InputDocument.Text second = (InputDocument.Text) documents.next();
                 if (resumed) {
                     records.skip(first, text -> cleaner.clean(text.article()));
                 } else {

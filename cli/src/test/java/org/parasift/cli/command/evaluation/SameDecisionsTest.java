@@ -29,8 +29,8 @@ import org.parasift.cli.Run;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.Fitter;
 
 /** On random labelled articles, every command that scores a model counts exactly the paragraphs that {@code clean} removes. */
 class SameDecisionsTest {

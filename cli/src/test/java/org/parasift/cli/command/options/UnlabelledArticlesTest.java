@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.ReadSettings;
 
 class UnlabelledArticlesTest {
     @TempDir
@@ -33,7 +33,7 @@ class UnlabelledArticlesTest {
         Path file = Files.writeString(folder.resolve(name), content);
         OutputStream nowhere = OutputStream.nullOutputStream();
         Console console = new Console(new RecordOutput(nowhere, "nothing"), nowhere, folder);
-        return UnlabelledArticles.read(console, List.of(file.toString()), ReadOptions.DEFAULT).stream()
+        return UnlabelledArticles.read(console, List.of(file.toString()), ReadSettings.DEFAULT).stream()
                 .map(UnlabelledArticle::site)
                 .toList();
     }

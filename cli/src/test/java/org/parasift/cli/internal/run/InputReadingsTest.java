@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import picocli.CommandLine;
 
 class InputReadingsTest {
@@ -32,8 +32,8 @@ class InputReadingsTest {
                 false);
         InputOptions input = CommandLine.populateCommand(new InputOptions(), "-");
         try (InputReadings readings = InputReadings.repeated(console, input, memory)) {
-            List<Document> first = all(readings);
-            List<Document> second = all(readings);
+            List<InputDocument> first = all(readings);
+            List<InputDocument> second = all(readings);
             assertThat(second).hasSize(20).isEqualTo(first);
             assertThat(second.stream().allMatch(one -> first.stream().anyMatch(other -> isSame(one, other))))
                     .isEqualTo(kept);
@@ -41,12 +41,12 @@ class InputReadingsTest {
     }
 
     @SuppressWarnings("ReferenceEquality") // a replayed record is the same object
-    private static boolean isSame(Document one, Document other) {
+    private static boolean isSame(InputDocument one, InputDocument other) {
         return one == other;
     }
 
-    private static List<Document> all(InputReadings readings) throws IOException {
-        List<Document> records = new ArrayList<>();
+    private static List<InputDocument> all(InputReadings readings) throws IOException {
+        List<InputDocument> records = new ArrayList<>();
         try (InputReadings.Reading reading = readings.open()) {
             while (reading.hasNext()) {
                 records.add(reading.next());

@@ -4,9 +4,9 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
  * What is known about the columns of a file before it is opened.
@@ -24,14 +24,14 @@ public record ColumnRequest(Map<Field, String> columns, Set<Field> given, Map<Fi
     }
 
     /** Requests the columns of a program that uses the library. */
-    static ColumnRequest of(ReadOptions options) {
+    static ColumnRequest of(ReadSettings options) {
         Map<Field, String> columns = columnsOf(options);
         return new ColumnRequest(
                 columns, columns.keySet().stream().filter(options::isGiven).collect(Collectors.toSet()), Map.of());
     }
 
     /** Returns the columns of unlabelled input that a choice may change. */
-    public static Map<Field, String> columnsOf(ReadOptions options) {
+    public static Map<Field, String> columnsOf(ReadSettings options) {
         return Map.of(
                 Field.TEXT, options.text(), Field.ARTICLE, options.article(), Field.PARAGRAPH, options.paragraph());
     }

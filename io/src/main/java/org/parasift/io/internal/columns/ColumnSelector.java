@@ -2,7 +2,7 @@ package org.parasift.io.internal.columns;
 
 import java.io.IOException;
 import java.io.InputStream;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.ReadSettings;
 
 /** Chooses the columns of an input at the moment it is opened. A stream cannot be examined any earlier. */
 public interface ColumnSelector {
@@ -13,10 +13,10 @@ public interface ColumnSelector {
     ColumnSelector UNCHECKED = name -> true;
 
     /** An input from its first byte, and the options to read it with. */
-    record Selection(InputStream bytes, ReadOptions options) {}
+    record Selection(InputStream bytes, ReadSettings options) {}
 
     /** Returns how to read an input that has just been opened. */
-    default Selection select(String name, InputStream bytes, ReadOptions options) throws IOException {
+    default Selection select(String name, InputStream bytes, ReadSettings options) throws IOException {
         return new Selection(bytes, options);
     }
 

@@ -5,8 +5,8 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 
 /** Chooses the columns for the library's readers as a command does, and reports the choice as notices. Not thread-safe. */
 public final class ColumnsByValue implements ColumnSelector {
@@ -26,7 +26,7 @@ public final class ColumnsByValue implements ColumnSelector {
     }
 
     @Override
-    public Selection select(String name, InputStream bytes, ReadOptions options) throws IOException {
+    public Selection select(String name, InputStream bytes, ReadSettings options) throws IOException {
         current = SharedChoice.NONE;
         if (!InputTables.mayHaveColumns(options.format())) {
             return new Selection(bytes, options);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.io.internal.read.InputFiles;
 
@@ -35,7 +35,7 @@ public final class InputTables {
     }
 
     /** Returns the regular files among the inputs, and the first tables of each folder. */
-    public static List<TableSource> files(List<String> names, ReadOptions options) throws IOException {
+    public static List<TableSource> files(List<String> names, ReadSettings options) throws IOException {
         if (!mayHaveColumns(options.format())) {
             return List.of();
         }
@@ -63,7 +63,7 @@ public final class InputTables {
     }
 
     /** Describes one input; {@code name} is for messages. */
-    public static TableSource of(String name, TableSource.Bytes bytes, ReadOptions options) {
+    public static TableSource of(String name, TableSource.Bytes bytes, ReadSettings options) {
         return new TableSource(
                 name, bytes, options.encoding(), options.format().map(Format.JSONL::equals), options.largestRecord());
     }

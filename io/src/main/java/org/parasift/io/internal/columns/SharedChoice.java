@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
  * The {@link ColumnChoice} of several files that are read with the same options.
@@ -58,7 +58,7 @@ public record SharedChoice(Map<Field, String> changes, Map<Field, String> record
      * Returns whether a file is read with this choice. It may be one that was not examined. A second look would cost too much
      * for Parquet and Excel, and for the single records that {@code .json} files usually hold.
      */
-    public boolean fits(String file, ReadOptions options, ColumnRequest request) throws IOException {
+    public boolean fits(String file, ReadSettings options, ColumnRequest request) throws IOException {
         boolean isCheap = Format.of(file).filter(EXAMINED_AGAIN::contains).isPresent() && !file.endsWith(".json");
         if (!isShared || !isCheap) {
             return isShared;
@@ -79,8 +79,8 @@ public record SharedChoice(Map<Field, String> changes, Map<Field, String> record
     }
 
     /** Returns the options with the changes, as if the user had named these columns. */
-    public ReadOptions applyTo(ReadOptions requested) {
-        ReadOptions options = requested;
+    public ReadSettings applyTo(ReadSettings requested) {
+        ReadSettings options = requested;
         for (Map.Entry<Field, String> change : changes.entrySet()) {
             options = switch (change.getKey()) {
                 case TEXT -> options.withText(change.getValue());

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.BulkFilter;
 import org.parasift.io.internal.data.LookAhead;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.InputFiles;
 
 /**
@@ -35,7 +35,7 @@ public final class StreamColumns {
      * @return the whole stream
      */
     public static InputStream open(
-            String name, InputStream bytes, ReadOptions options, ColumnRequest request, Consumer<TableSource> choose)
+            String name, InputStream bytes, ReadSettings options, ColumnRequest request, Consumer<TableSource> choose)
             throws IOException {
         String shown = InputFiles.shown(name);
         boolean mayHaveHeader = !request.isNumbered() && !options.format().equals(Optional.of(Format.JSONL));
@@ -54,13 +54,13 @@ public final class StreamColumns {
         return early.isFinal() ? start : new Verified(start, early, options, request);
     }
 
-    private static TableSource of(String name, byte[] head, ReadOptions options) {
+    private static TableSource of(String name, byte[] head, ReadSettings options) {
         return InputTables.of(name, () -> new ByteArrayInputStream(head), options);
     }
 
     /** A workbook or Parquet file can be examined only as a whole. */
     private static InputStream throughFile(
-            String name, InputStream bytes, ReadOptions options, Consumer<TableSource> choose) throws IOException {
+            String name, InputStream bytes, ReadSettings options, Consumer<TableSource> choose) throws IOException {
         Path copy = Files.createTempFile("parasift-", ".table");
         try (bytes) {
             try (OutputStream out = Files.newOutputStream(copy)) {
@@ -77,11 +77,11 @@ public final class StreamColumns {
     /** Collects the sample as it is read, and fails if it calls for another text column than the first record did. */
     private static final class Verified extends BulkFilter {
         private final ColumnChoice early;
-        private final ReadOptions options;
+        private final ReadSettings options;
         private final ColumnRequest request;
         private @Nullable ByteArrayOutputStream sample = new ByteArrayOutputStream();
 
-        Verified(InputStream in, ColumnChoice early, ReadOptions options, ColumnRequest request) {
+        Verified(InputStream in, ColumnChoice early, ReadSettings options, ColumnRequest request) {
             super(in);
             this.early = early;
             this.options = options;

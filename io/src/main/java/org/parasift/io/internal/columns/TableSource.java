@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.data.DataRecord;
@@ -20,6 +19,7 @@ import org.parasift.io.internal.data.LookAhead;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableReader;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.DocumentReaders;
 
 /**
@@ -103,7 +103,7 @@ public record TableSource(
             return true;
         }
         try (InputStream file = bytes.open()) {
-            return FORMATS.contains(DocumentReaders.detect(file, name, ReadOptions.DEFAULT.withText(textColumn)));
+            return FORMATS.contains(DocumentReaders.detect(file, name, ReadSettings.DEFAULT.withText(textColumn)));
         } catch (MalformedDataException | IOException e) {
             return false;
         }
@@ -131,7 +131,7 @@ public record TableSource(
      * Returns whether the records can be read without the ones before them, or empty if there are none. They cannot if they are,
      * or may be, the paragraphs of articles.
      */
-    public Optional<Boolean> hasSeparateTexts(ReadOptions options) {
+    public Optional<Boolean> hasSeparateTexts(ReadSettings options) {
         return read(options.withLenient(true).ofRecords(name, false), TableSource::areSeparate)
                 .flatMap(answer -> answer);
     }

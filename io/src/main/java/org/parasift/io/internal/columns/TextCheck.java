@@ -2,9 +2,9 @@ package org.parasift.io.internal.columns;
 
 import static org.parasift.io.internal.data.MalformedDataException.quote;
 
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -19,9 +19,9 @@ public final class TextCheck {
     private boolean holdsTexts;
 
     /** Examines the next record. Failed records are reported anyway, and formats without columns are ignored. */
-    public void add(Document document) {
+    public void add(InputDocument document) {
         if (holdsTexts
-                || !(document instanceof Document.Text text)
+                || !(document instanceof InputDocument.Text text)
                 || !TableSource.FORMATS.contains(text.origin().format())) {
             return;
         }
@@ -38,7 +38,7 @@ public final class TextCheck {
         }
     }
 
-    private static String describeColumn(Document.Text text) {
+    private static String describeColumn(InputDocument.Text text) {
         return text.origin().rows().stream()
                 .findFirst()
                 .map(TableRow::header)

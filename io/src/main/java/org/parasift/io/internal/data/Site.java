@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.site.SiteNames;
 import org.parasift.io.internal.json.NestedFields;
 
 /**

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.text.site.SiteNames;
 
 /**
  * Collects the nested fields that describe an article: those beside its text, those of the objects around that, and the

@@ -17,7 +17,7 @@ import org.jsoup.parser.Tag;
 import org.jsoup.select.NodeFilter;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.html.HtmlCheck;
+import org.parasift.classify.internal.text.html.HtmlCheck;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markdown.OutlineBuilder;
 

@@ -1,7 +1,7 @@
 package org.parasift.io.internal.markup;
 
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.html.HtmlParser;
+import org.parasift.classify.internal.text.html.HtmlParser;
 
 /** Lets the classifiers and the cleaner read strings of HTML as the readers do. */
 public final class JsoupParser implements HtmlParser {

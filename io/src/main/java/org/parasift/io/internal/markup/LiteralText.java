@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jsoup.parser.Tag;
-import org.parasift.classify.internal.html.MarkdownLiterals;
+import org.parasift.classify.internal.text.html.MarkdownLiterals;
 
 /**
  * Protects the parts of a value that are not HTML while its tags are converted.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.parasift.classify.internal.text.ExportFields;
+import org.parasift.classify.internal.text.export.ExportFields;
 
 /**
  * The lines of an exported article, from its number, section or headline to its end marker. A cover page and a search summary are

@@ -1,7 +1,7 @@
 package org.parasift.io.internal.press;
 
 import java.util.List;
-import org.parasift.classify.internal.text.ExportFields;
+import org.parasift.classify.internal.text.export.ExportFields;
 
 /**
  * The lines of an exported article that its text lacks, for phrase rules to read.

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.ArticleRows;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -43,10 +43,10 @@ final class ContextBuffer {
     private static final class Slot {
         final DataRecord record;
         final long size;
-        Document document;
+        InputDocument document;
         boolean waits;
 
-        Slot(DataRecord record, Document document, long size) {
+        Slot(DataRecord record, InputDocument document, long size) {
             this.record = record;
             this.document = document;
             this.size = size;
@@ -54,14 +54,14 @@ final class ContextBuffer {
     }
 
     /** Creates a buffer for {@code capacity} chars; {@code file} is for messages. */
-    ContextBuffer(long capacity, ReadOptions options, String file) {
+    ContextBuffer(long capacity, ReadSettings options, String file) {
         this.capacity = capacity;
         this.file = file;
         this.articles = new ArticleRows(Long.MAX_VALUE, options.largestRecord()).allowingGaps();
     }
 
     /** Adds the record that a reader has just returned, with its document as a separate text. */
-    void add(DataRecord record, Document document, DataReader reader) {
+    void add(DataRecord record, InputDocument document, DataReader reader) {
         long chars =
                 reader.row().map(TableRow::size).orElse(0L) + record.source().length();
         Slot slot = new Slot(record, document, chars + OVERHEAD);
@@ -82,7 +82,7 @@ final class ContextBuffer {
 
     /** Removes the first row, or returns null if there is none. */
     @Nullable
-    Document remove() {
+    InputDocument remove() {
         Slot first = slots.poll();
         if (first == null) {
             return null;
@@ -110,7 +110,7 @@ final class ContextBuffer {
         } catch (MalformedDataException e) {
             String reason = file + ":" + e.line() + ": " + e.getMessage();
             for (Slot slot : inFileOrder) {
-                if (slot.document instanceof Document.Text row) {
+                if (slot.document instanceof InputDocument.Text row) {
                     slot.document = RemovedRecord.asFailure(row, reason);
                 }
             }
@@ -118,14 +118,14 @@ final class ContextBuffer {
     }
 
     private static void join(String id, Slot first, List<Slot> paragraphs) {
-        if (paragraphs.isEmpty() || !(first.document instanceof Document.Text firstRow)) {
+        if (paragraphs.isEmpty() || !(first.document instanceof InputDocument.Text firstRow)) {
             return;
         }
         List<String> texts = paragraphs.stream().map(slot -> text(slot.record)).toList();
-        Document.Text article = new Document.Text(id, Article.of(id, texts), firstRow.origin());
+        InputDocument.Text article = new InputDocument.Text(id, Article.of(id, texts), firstRow.origin());
         for (int i = 0; i < paragraphs.size(); i++) {
             Slot slot = paragraphs.get(i);
-            if (slot.document instanceof Document.Text row) {
+            if (slot.document instanceof InputDocument.Text row) {
                 slot.document = new RowInContext(row, article, i).toDocument();
             }
         }

@@ -5,21 +5,21 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MarkupSource;
 
 /** Reads the records of one file. A recoverable error becomes a failed record; any other is thrown. */
 public abstract class DocumentReader implements Closeable {
     final String name;
-    final ReadOptions options;
+    final ReadSettings options;
 
     /** Warnings for the user. */
     public final Notices notices;
@@ -31,7 +31,7 @@ public abstract class DocumentReader implements Closeable {
     private final Closeable source;
 
     /** Creates a reader that closes {@code source} at the end; {@code name} is the file name. */
-    DocumentReader(Closeable source, String name, ReadOptions options, Notices notices) {
+    DocumentReader(Closeable source, String name, ReadSettings options, Notices notices) {
         this.source = source;
         this.name = name;
         this.options = options;
@@ -40,11 +40,11 @@ public abstract class DocumentReader implements Closeable {
     }
 
     /** Returns the next record, or null at the end. */
-    public abstract @Nullable Document next() throws IOException;
+    public abstract @Nullable InputDocument next() throws IOException;
 
     /** Returns the origin of an article in this file that is not a JSON object. */
-    Document.Origin origin(Format format) {
-        return new Document.Origin(name, "", format, false, "", Optional.empty());
+    InputDocument.Origin origin(Format format) {
+        return new InputDocument.Origin(name, "", format, false, "", Optional.empty());
     }
 
     /**
@@ -85,7 +85,7 @@ public abstract class DocumentReader implements Closeable {
     }
 
     /** Reads the rest of a record, up to the size limit. */
-    static byte[] readAll(InputStream in, ReadOptions options) throws IOException {
+    static byte[] readAll(InputStream in, ReadSettings options) throws IOException {
         byte[] bytes = in.readNBytes((int) Math.min(Integer.MAX_VALUE - 8, options.largestRecord() + 1));
         if (bytes.length > options.largestRecord()) {
             throw new IOException(RecordOptions.tooLarge(options.largestRecord()));

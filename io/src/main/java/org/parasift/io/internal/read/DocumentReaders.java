@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.DataReader;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.data.Decompression;
@@ -15,6 +14,7 @@ import org.parasift.io.internal.data.JsonReader;
 import org.parasift.io.internal.data.LookAhead;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableReader;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.FieldMarkup;
 
 /** Selects the reader for a file. */
@@ -22,7 +22,7 @@ public final class DocumentReaders {
     private DocumentReaders() {}
 
     /** Detects the format of a stream from its first bytes, and closes it. */
-    public static Format detect(InputStream raw, String name, ReadOptions options) throws IOException {
+    public static Format detect(InputStream raw, String name, ReadSettings options) throws IOException {
         try (InputStream content = Decompression.open(raw, name, options.largestRatio())) {
             return FormatDetector.detect(new LookAhead(content, FormatDetector.HEAD, true).head(), name, options);
         }
@@ -34,14 +34,14 @@ public final class DocumentReaders {
      * @param blank the blank lines that ended the previous file
      * @param pipe whether the writer of the stream may wait for each answer
      */
-    public static DocumentReader open(InputStream raw, String name, ReadOptions options, String blank, boolean pipe)
+    public static DocumentReader open(InputStream raw, String name, ReadSettings options, String blank, boolean pipe)
             throws IOException {
         return open(raw, new FolderFiles.Entry(name, ""), options, blank, pipe);
     }
 
     /** Opens a file whose folders may name partition columns. */
     public static DocumentReader open(
-            InputStream raw, FolderFiles.Entry source, ReadOptions options, String blank, boolean pipe)
+            InputStream raw, FolderFiles.Entry source, ReadSettings options, String blank, boolean pipe)
             throws IOException {
         String name = source.name();
         Partition partition = Partition.of(name, source.folder());
@@ -73,7 +73,7 @@ public final class DocumentReaders {
     }
 
     /** Reads as much of the decompressed content as is needed to detect its format. */
-    static LookAhead lookAhead(InputStream content, ReadOptions options) {
+    static LookAhead lookAhead(InputStream content, ReadSettings options) {
         return new LookAhead(
                 content,
                 FormatDetector.HEAD,

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.LookAhead;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
  * Looks ahead for press exports in HTML, Word or RTF, whose headlines are not in their text. It reads only the beginning of
@@ -27,12 +27,12 @@ public final class ExportScan {
     private ExportScan() {}
 
     /** Returns whether any of the named files and folders has such an export. */
-    public static boolean anyIn(List<String> names, ReadOptions options) {
+    public static boolean anyIn(List<String> names, ReadSettings options) {
         return names.stream().anyMatch(name -> anyAmong(files(name, options), options));
     }
 
     /** Returns whether any of the files is such an export. */
-    public static boolean anyAmong(Collection<FolderFiles.Entry> files, ReadOptions options) {
+    public static boolean anyAmong(Collection<FolderFiles.Entry> files, ReadSettings options) {
         return files.stream().anyMatch(file -> isRereadable(file.name()) && isExport(file, options));
     }
 
@@ -47,7 +47,7 @@ public final class ExportScan {
         }
     }
 
-    private static List<FolderFiles.Entry> files(String name, ReadOptions options) {
+    private static List<FolderFiles.Entry> files(String name, ReadSettings options) {
         if (name.equals(InputFiles.STANDARD_INPUT) || !Files.isDirectory(Path.of(name))) {
             return List.of(new FolderFiles.Entry(name, ""));
         }
@@ -58,7 +58,7 @@ public final class ExportScan {
         }
     }
 
-    private static boolean isExport(FolderFiles.Entry file, ReadOptions options) {
+    private static boolean isExport(FolderFiles.Entry file, ReadSettings options) {
         try (InputStream raw = Files.newInputStream(Path.of(file.name()));
                 InputStream content = Decompression.open(raw, file.name(), options.largestRatio())) {
             LookAhead in = new LookAhead(content, FormatDetector.HEAD, true);

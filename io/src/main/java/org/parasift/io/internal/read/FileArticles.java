@@ -16,15 +16,15 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.binary.WordFile;
 import org.parasift.io.internal.binary.WordParagraph;
 import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.EmbeddedHtml;
 import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.io.internal.markup.XmlText;
@@ -40,12 +40,12 @@ final class FileArticles extends DocumentReader {
     private final String folder;
     private final boolean skipsEmpty;
     private final Format format;
-    private final Deque<Document> documents = new ArrayDeque<>();
+    private final Deque<InputDocument> documents = new ArrayDeque<>();
     private boolean done;
     private boolean skipsPages;
     private boolean hasExported;
 
-    FileArticles(InputStream in, FolderFiles.Entry source, Format format, ReadOptions options) {
+    FileArticles(InputStream in, FolderFiles.Entry source, Format format, ReadSettings options) {
         super(in, source.name(), options, new Notices());
         this.in = in;
         this.folder = source.folder();
@@ -54,7 +54,7 @@ final class FileArticles extends DocumentReader {
     }
 
     @Override
-    public @Nullable Document next() throws IOException {
+    public @Nullable InputDocument next() throws IOException {
         if (!done) {
             done = true;
             try {
@@ -105,7 +105,7 @@ final class FileArticles extends DocumentReader {
                 }
             });
             columns.put("text", article.text());
-            Document.Origin origin = origin(format).withRows(List.of(TableRow.of(columns)), List.of());
+            InputDocument.Origin origin = origin(format).withRows(List.of(TableRow.of(columns)), List.of());
             if (options.markdown() && !article.html().isEmpty()) {
                 // Empty paragraphs separate the parts, and mark the whole as HTML.
                 String fragment = "<p></p>" + String.join("<p></p>", article.html()) + "<p></p>";
@@ -139,7 +139,7 @@ final class FileArticles extends DocumentReader {
             try {
                 addMessage(id, message);
             } catch (MalformedDataException e) {
-                documents.add(new Document.Failed(id, InputFiles.shown(name) + ": " + e.getMessage()));
+                documents.add(new InputDocument.Failed(id, InputFiles.shown(name) + ": " + e.getMessage()));
             }
         }
     }
@@ -160,7 +160,7 @@ final class FileArticles extends DocumentReader {
         List<PressArticle> articles = PressExports.inHtml(html, this::warn);
         articles.forEach(this::addExported);
         if (articles.isEmpty() && !skipsPages) {
-            documents.add(Document.ofPage(
+            documents.add(InputDocument.ofPage(
                     id, html, options.whole(), InputFiles.shown(name), origin(format), notices, options.markdown()));
         }
     }
@@ -186,7 +186,7 @@ final class FileArticles extends DocumentReader {
         hasExported = true;
         int number = documents.size() + 1;
         String id = folder + InputFiles.fileName(name) + ":" + number;
-        Document.Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
+        InputDocument.Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
         if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
         }
@@ -196,8 +196,8 @@ final class FileArticles extends DocumentReader {
         origin = PageOrigins.withExported(origin, id, text, article);
         documents.add(
                 options.emptyRows() && article.text().isBlank()
-                        ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)
-                        : Document.of(id, text, options.whole(), where, origin));
+                        ? new InputDocument.Text(id, ParagraphSplitter.split(id, ""), origin)
+                        : InputDocument.of(id, text, options.whole(), where, origin));
     }
 
     private void readText(byte[] bytes) {
@@ -213,7 +213,7 @@ final class FileArticles extends DocumentReader {
             String id = id(i, pieces.size());
             String piece = pieces.get(i);
             boolean mark = decoder.byteOrderMark() && i == 0;
-            Document.Origin origin = new Document.Origin(name, "", format, mark, encoding, Optional.empty());
+            InputDocument.Origin origin = new InputDocument.Origin(name, "", format, mark, encoding, Optional.empty());
             String plain = verbatim ? piece : withoutHtml.apply(piece);
             if (!plain.equals(piece)) {
                 warn("HTML converted to text (--from text keeps it)");
@@ -261,14 +261,14 @@ final class FileArticles extends DocumentReader {
         return InputFiles.id(name) + (count == 1 ? "" : ":" + (index + 1));
     }
 
-    private void add(String id, String text, Document.Origin origin) {
+    private void add(String id, String text, InputDocument.Origin origin) {
         if (skipsEmpty && text.isBlank()) {
             notices.skip("an empty Word file", "", InputFiles.shown(name));
             return;
         }
         documents.add(
                 options.emptyRows() && format == Format.XML && text.isBlank() && !id.equals(InputFiles.id(name))
-                        ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)
-                        : Document.of(id, text, options.whole(), InputFiles.shown(name), origin));
+                        ? new InputDocument.Text(id, ParagraphSplitter.split(id, ""), origin)
+                        : InputDocument.of(id, text, options.whole(), InputFiles.shown(name), origin));
     }
 }

@@ -22,10 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.binary.WordFile;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.UnsupportedFormat;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
  * Lists the article files of a folder recursively, sorted by name and following links. Every other file or folder is reported as
@@ -84,7 +84,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
      * Lists a folder's articles in the format of the options, without the outputs that they name. Throws
      * {@link InvalidInputException} if there are none.
      */
-    public static List<Entry> entries(String name, ReadOptions options, Notices notices) throws IOException {
+    public static List<Entry> entries(String name, ReadSettings options, Notices notices) throws IOException {
         FolderFiles found = new FolderFiles(Path.of(name), options.format(), options.outputs());
         Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
         found.skipLeftovers(notices);

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.binary.WordFile;
 import org.parasift.io.internal.data.DataReaders;
 import org.parasift.io.internal.data.EncodedInput;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.UnsupportedFormat;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MimeMessage;
 
 /**
@@ -72,7 +72,7 @@ final class FormatDetector {
     private FormatDetector() {}
 
     /** Detects the format from the first bytes. Throws {@link MalformedDataException} if it is unsupported or ambiguous. */
-    static Format detect(byte[] head, String name, ReadOptions options) {
+    static Format detect(byte[] head, String name, ReadSettings options) {
         if (DataReaders.beginsParquet(head)) {
             return Format.PARQUET;
         }
@@ -121,7 +121,7 @@ final class FormatDetector {
         return part.find() ? part.group().equals("word/") : named.equals(Optional.of(Format.DOCX));
     }
 
-    private static boolean isNumbered(ReadOptions options) {
+    private static boolean isNumbered(ReadSettings options) {
         return options.ofRecords("", false).fields().isNumbered();
     }
 
@@ -130,7 +130,7 @@ final class FormatDetector {
     }
 
     /** Returns whether these complete lines identify JSON or a table, so that a pipe need not deliver more. */
-    static boolean isDecided(byte[] head, ReadOptions options) {
+    static boolean isDecided(byte[] head, ReadSettings options) {
         return head[head.length - 1] == '\n'
                 && (DataReaders.beginsJson(start(head))
                         || (isNumbered(options) && start(head).matches("(?s)[^\\[{].*"))
@@ -199,7 +199,7 @@ final class FormatDetector {
     }
 
     /** Detects a table whose first line names a text column, and refuses anything else that looks like a table. */
-    private static Optional<Format> table(String start, ReadOptions options) {
+    private static Optional<Format> table(String start, ReadSettings options) {
         Optional<Format> known = knownTable(start, options);
         if (known.isEmpty()
                 && headers(start, options).stream().anyMatch(header -> !isProse(header) && !isSalutation(header))) {
@@ -208,7 +208,7 @@ final class FormatDetector {
         return known;
     }
 
-    private static Optional<Format> knownTable(String start, ReadOptions options) {
+    private static Optional<Format> knownTable(String start, ReadSettings options) {
         Optional<Format> table = knownHeader(start, options, false);
         String rest = start;
         for (int titles = 0; table.isEmpty() && titles < MAX_TITLES && rest.indexOf('\n') >= 0; titles++) {
@@ -219,7 +219,7 @@ final class FormatDetector {
     }
 
     /** Detects the kind of table that begins here. Below other lines, a header must name two known columns. */
-    private static Optional<Format> knownHeader(String start, ReadOptions options, boolean below) {
+    private static Optional<Format> knownHeader(String start, ReadSettings options, boolean below) {
         for (List<String> header : headers(start, options)) {
             List<String> plain = header.stream().map(FormatDetector::plain).toList();
             boolean text =
@@ -243,7 +243,7 @@ final class FormatDetector {
     }
 
     /** Returns the column names in the first line, for each separator that makes it a header and the next line a row. */
-    private static List<List<String>> headers(String start, ReadOptions options) {
+    private static List<List<String>> headers(String start, ReadSettings options) {
         List<String> lines = start.lines()
                 .filter(line ->
                         !line.isBlank() && !line.toLowerCase(Locale.ROOT).startsWith("sep="))

@@ -10,10 +10,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.netpreserve.jwarc.HttpParser;
 import org.netpreserve.jwarc.MessageHeaders;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.BulkFilter;
 import org.parasift.io.internal.data.DamagedException;
 import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
  * An HTTP response as a crawler stored it; {@link #content} is its decoded body. {@link Decompression} decodes it,
@@ -60,7 +60,7 @@ record HttpResponse(int status, MessageHeaders header, byte[] body) {
     }
 
     /** Returns the decoded body. Throws {@link IOException} if it is damaged, truncated or too large. */
-    byte[] content(ReadOptions options, boolean truncated) throws IOException {
+    byte[] content(ReadSettings options, boolean truncated) throws IOException {
         boolean chunked = field("Transfer-Encoding").toLowerCase(Locale.ROOT).contains("chunked");
         byte[] sent = chunked ? joined(body, truncated) : body;
         if (sent.length == 0) {

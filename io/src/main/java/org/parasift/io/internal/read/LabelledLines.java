@@ -1,8 +1,8 @@
 package org.parasift.io.internal.read;
 
 import java.util.List;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.fasttext.FastTextLine;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -43,10 +43,10 @@ public final class LabelledLines {
     }
 
     /** Returns the record that the line would give without its labels. */
-    public static Document.Text withoutLabels(Document.Text record) {
+    public static InputDocument.Text withoutLabels(InputDocument.Text record) {
         String line = record.article().text();
         return record.origin().format() == Format.LINES && FastTextLine.hasLabel(line)
-                ? new Document.Text(record.id(), Article.of(record.id(), List.of(text(line))), record.origin())
+                ? new InputDocument.Text(record.id(), Article.of(record.id(), List.of(text(line))), record.origin())
                 : record;
     }
 }

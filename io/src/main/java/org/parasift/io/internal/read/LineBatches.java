@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.EncodedInput;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.data.RecordOptions;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
  * Reads lines from files and standard input in batches of raw bytes, as a faster alternative to {@code Documents}. Files are opened
@@ -27,7 +27,7 @@ public final class LineBatches implements Closeable {
 
     private final Deque<String> names;
     private final ReadProgress share;
-    private final ReadOptions options;
+    private final ReadSettings options;
     private final InputStream standardInput;
     private String name = "";
     private @Nullable EncodedInput in;
@@ -36,7 +36,7 @@ public final class LineBatches implements Closeable {
     private long line;
 
     /** Creates a reader for files and {@value InputFiles#STANDARD_INPUT}, without opening any. */
-    public LineBatches(List<String> names, ReadOptions options, InputStream standardInput) {
+    public LineBatches(List<String> names, ReadSettings options, InputStream standardInput) {
         this.names = new ArrayDeque<>(names);
         this.share = new ReadProgress(names);
         this.options = options;
@@ -56,7 +56,7 @@ public final class LineBatches implements Closeable {
     public record Batch(String name, long line, byte[] bytes, Optional<String> failure, long largest) {}
 
     /** Reads the lines of an open stream. */
-    static LineBatches over(InputStream open, String name, ReadOptions options) throws IOException {
+    static LineBatches over(InputStream open, String name, ReadSettings options) throws IOException {
         LineBatches batches = new LineBatches(List.of(), options, open);
         batches.name = name;
         batches.begin(open);

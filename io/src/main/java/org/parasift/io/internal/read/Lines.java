@@ -7,24 +7,24 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 
 /** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record, and by default so does a blank one. */
 final class Lines extends DocumentReader {
     private final LineBatches batches;
     private @Nullable LineCursor cursor;
 
-    Lines(LineBatches batches, String name, ReadOptions options) {
+    Lines(LineBatches batches, String name, ReadSettings options) {
         super(batches, name, options, new Notices());
         this.batches = batches;
     }
 
     @Override
-    public @Nullable Document next() throws IOException {
+    public @Nullable InputDocument next() throws IOException {
         while (cursor == null || !cursor.advance()) {
             LineBatches.Batch batch = batches.next();
             if (batch == null) {
@@ -32,7 +32,7 @@ final class Lines extends DocumentReader {
             }
             if (batch.failure().isPresent()) {
                 String id = InputFiles.id(name) + (batch.line() > 0 ? ":" + batch.line() : "");
-                return new Document.Failed(id, batch.failure().get());
+                return new InputDocument.Failed(id, batch.failure().get());
             }
             cursor = new LineCursor(batch, decoder);
         }
@@ -40,17 +40,17 @@ final class Lines extends DocumentReader {
         byte[] source = batches.source(cursor.bytes(), cursor.line() == 1);
         try {
             String text = options.blankLines() ? cursor.trimmed() : cursor.text();
-            return new Document.Text(id, LabelledLines.article(id, text), origin(text, source));
+            return new InputDocument.Text(id, LabelledLines.article(id, text), origin(text, source));
         } catch (InvalidInputException e) {
-            return new Document.Failed(
+            return new InputDocument.Failed(
                     id, String.valueOf(e.getMessage()), Base64.getEncoder().encodeToString(source));
         }
     }
 
-    private Document.Origin origin(String text, byte[] source) {
+    private InputDocument.Origin origin(String text, byte[] source) {
         boolean isUsual = Arrays.equals(source, (text + "\n").getBytes(StandardCharsets.UTF_8));
         String line = isUsual ? "" : Base64.getEncoder().encodeToString(source);
-        return new Document.Origin(
+        return new InputDocument.Origin(
                 name,
                 "",
                 Format.LINES,

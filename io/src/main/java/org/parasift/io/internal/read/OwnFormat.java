@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 
 /** Finds the output format that keeps the form of an input: a table, JSON, or plain text for everything else. */
 public final class OwnFormat {
@@ -22,7 +22,7 @@ public final class OwnFormat {
      *
      * @return empty if the input is empty, or cannot be read; its reader reports that
      */
-    public static Optional<OutputFormat> of(BufferedInputStream raw, String name, ReadOptions options)
+    public static Optional<OutputFormat> of(BufferedInputStream raw, String name, ReadSettings options)
             throws IOException {
         raw.mark(Integer.MAX_VALUE);
         try {
@@ -51,16 +51,16 @@ public final class OwnFormat {
         }
     }
 
-    private static InputStream decompressed(InputStream raw, String name, ReadOptions options) throws IOException {
+    private static InputStream decompressed(InputStream raw, String name, ReadSettings options) throws IOException {
         return Decompression.open(raw, name, options.largestRatio());
     }
 
     /** Returns whether the first record lies inside another object. The reader stays open, because it would close the input. */
-    private static boolean hasWrapper(InputStream raw, String name, ReadOptions options) {
+    private static boolean hasWrapper(InputStream raw, String name, ReadSettings options) {
         try {
-            Document first = DocumentReaders.open(raw, name, options.withArticle(""), "", true)
+            InputDocument first = DocumentReaders.open(raw, name, options.withArticle(""), "", true)
                     .next();
-            return first instanceof Document.Text text
+            return first instanceof InputDocument.Text text
                     && text.origin()
                             .json()
                             .filter(json -> json.before().contains("{"))

@@ -2,8 +2,8 @@ package org.parasift.io.internal.read;
 
 import java.util.Optional;
 import org.parasift.classify.WebPage;
-import org.parasift.io.document.Document.Origin;
 import org.parasift.io.document.PageStructure;
+import org.parasift.io.internal.document.InputDocument.Origin;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.press.ExportedPage;
 import org.parasift.io.internal.press.OmittedLines;

@@ -14,9 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.ArticleRows;
 import org.parasift.io.internal.data.DamagedException;
 import org.parasift.io.internal.data.DataReader;
@@ -26,6 +24,8 @@ import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -49,14 +49,14 @@ final class Records extends DocumentReader {
     /** What ended the file. It is reported after the rows before it, which may still wait for the rest of their article. */
     private @Nullable MalformedDataException damage;
 
-    /** Null unless {@link ReadOptions#rowsInContext} is set. */
+    /** Null unless {@link ReadSettings#rowsInContext} is set. */
     private final @Nullable ContextBuffer context;
 
     /** The start of the id of a record that has none. Partitions have files of the same name, so it has their folders. */
     private final String idPrefix;
 
     /** A separate text that follows paragraph rows, as on another sheet. It waits until their articles are returned. */
-    private @Nullable Document waiting;
+    private @Nullable InputDocument waiting;
 
     /** The table rows of each unfinished article, in file order. */
     private final Map<String, List<HeldRow>> heldRows = new HashMap<>();
@@ -77,7 +77,7 @@ final class Records extends DocumentReader {
             String name,
             Partition partition,
             Format format,
-            ReadOptions options) {
+            ReadSettings options) {
         super(reader, name, options, reader.notices());
         this.reader = reader;
         this.markup = markup;
@@ -91,20 +91,20 @@ final class Records extends DocumentReader {
         }
     }
 
-    private static ArticleRows emptyArticles(ReadOptions options) {
+    private static ArticleRows emptyArticles(ReadSettings options) {
         return new ArticleRows(HELD, options.largestRecord());
     }
 
     @Override
-    public @Nullable Document next() throws IOException {
-        Document next = context == null ? nextArticle() : nextRow(context);
+    public @Nullable InputDocument next() throws IOException {
+        InputDocument next = context == null ? nextArticle() : nextRow(context);
         if (next == null && damage != null) {
             throw damage;
         }
         return next;
     }
 
-    private @Nullable Document nextArticle() throws IOException {
+    private @Nullable InputDocument nextArticle() throws IOException {
         while (waiting == null && !ended && !articles.isFull() && heldBytes <= 2 * HELD + options.largestRecord()) {
             DataRecord record = read();
             if (record == null) {
@@ -125,12 +125,12 @@ final class Records extends DocumentReader {
             position = 0;
             lastArticle = "";
         }
-        Document next = waiting;
+        InputDocument next = waiting;
         waiting = null;
         return next;
     }
 
-    private @Nullable Document nextRow(ContextBuffer buffer) throws IOException {
+    private @Nullable InputDocument nextRow(ContextBuffer buffer) throws IOException {
         while (!ended && buffer.needsMore()) {
             DataRecord record = read();
             if (record == null) {
@@ -174,30 +174,30 @@ final class Records extends DocumentReader {
                 .filter(row -> !record.wrong().isEmpty());
     }
 
-    private Document text(DataRecord record) {
+    private InputDocument text(DataRecord record) {
         List<TableRow> rows = reader.row().stream().toList();
         String id = record.value(Field.ID).filter(own -> !own.isBlank()).orElseGet(() -> idPrefix + record.number());
         String where = reader.place(record.line());
         if (!record.wrong().isEmpty()) {
             String named = record.text(Field.ID).isBlank() ? "" : "; its id is " + MalformedDataException.quote(id);
-            return new Document.Failed(id, where + ": " + record.wrong() + named, record.source(), rows);
+            return new InputDocument.Failed(id, where + ": " + record.wrong() + named, record.source(), rows);
         }
-        Document.Origin origin = origin(record.json(), rows, List.of());
+        InputDocument.Origin origin = origin(record.json(), rows, List.of());
         String text = record.text(Field.TEXT);
         if (options.emptyRows()
                 && (!rows.isEmpty() || record.json().isPresent())
                 && ParagraphSplitter.trim(text).isEmpty()) {
-            return new Document.Text(id, ParagraphSplitter.split(id, text), origin);
+            return new InputDocument.Text(id, ParagraphSplitter.split(id, text), origin);
         }
         if (options.wholeRecords() && !options.whole() && text.strip().lines().count() > 1) {
             notices.add("several lines classified as one text, as in training", where);
         }
-        Document.Origin marked = markup.takePage(id, origin.value())
+        InputDocument.Origin marked = markup.takePage(id, origin.value())
                 .map(page -> PageOrigins.withPage(origin, page))
                 .orElseGet(() -> options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin);
-        Document document = Document.of(id, text, options.whole() || options.wholeRecords(), where, marked);
-        return document instanceof Document.Failed failure
-                ? new Document.Failed(
+        InputDocument document = InputDocument.of(id, text, options.whole() || options.wholeRecords(), where, marked);
+        return document instanceof InputDocument.Failed failure
+                ? new InputDocument.Failed(
                         id, failure.reason(), record.json().map(this::source).orElse(""), rows)
                 : document;
     }
@@ -210,17 +210,17 @@ final class Records extends DocumentReader {
         return reader.charset().canEncode() ? reader.charset() : StandardCharsets.UTF_8;
     }
 
-    private Document.Origin origin(Optional<JsonObject> json, List<TableRow> rows, List<Integer> paragraphs) {
+    private InputDocument.Origin origin(Optional<JsonObject> json, List<TableRow> rows, List<Integer> paragraphs) {
         // The charset matters only if the record's bytes can be restored.
         boolean restorable =
                 json.isPresent() || (!rows.isEmpty() && !rows.get(0).source().isEmpty());
         String encoding = restorable && !charset().equals(StandardCharsets.UTF_8)
                 ? charset().name()
                 : "";
-        return new Document.Origin(name, "", format, false, encoding, json, rows, paragraphs, Optional.empty());
+        return new InputDocument.Origin(name, "", format, false, encoding, json, rows, paragraphs, Optional.empty());
     }
 
-    private Document article(ArticleRows.Rows rows) {
+    private InputDocument article(ArticleRows.Rows rows) {
         String id = isId(rows.article()) ? rows.article() : idPrefix + rows.line();
         List<HeldRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), List.of());
         List<TableRow> table = new ArrayList<>();
@@ -242,15 +242,15 @@ final class Records extends DocumentReader {
                 }
             }
         } catch (MalformedDataException e) {
-            return new Document.Failed(id, where(e.line()) + ": " + e.getMessage(), "", table);
+            return new InputDocument.Failed(id, where(e.line()) + ": " + e.getMessage(), "", table);
         }
         List<Integer> order = own.stream()
                 .map(held -> indices.getOrDefault(held.record(), -1))
                 .toList();
         return paragraphs.isEmpty() && !options.emptyRows()
-                ? new Document.Failed(
+                ? new InputDocument.Failed(
                         id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", "", table)
-                : new Document.Text(id, Article.of(id, paragraphs), origin(Optional.empty(), table, order));
+                : new InputDocument.Text(id, Article.of(id, paragraphs), origin(Optional.empty(), table, order));
     }
 
     /** Returns false for the whole text of an article, by which some tables name it beside each sentence. */

@@ -2,8 +2,8 @@ package org.parasift.io.internal.read;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Article;
 
 /**
@@ -13,36 +13,37 @@ import org.parasift.text.Article;
  * @param article the article, with the first row, which gives its title and site
  * @param paragraph the index of the row's paragraph
  */
-public record RowInContext(Document.Text row, Document.Text article, int paragraph) {
+public record RowInContext(InputDocument.Text row, InputDocument.Text article, int paragraph) {
     /** Reverses {@link #toDocument}. Returns empty for a separate text. */
-    public static Optional<RowInContext> of(Document.Text text) {
-        Document.Origin origin = text.origin();
+    public static Optional<RowInContext> of(InputDocument.Text text) {
+        InputDocument.Origin origin = text.origin();
         if (origin.paragraphs().isEmpty()) {
             return Optional.empty();
         }
         Article article = text.article();
         int paragraph = origin.paragraphs().get(1);
-        Document.Origin own = origin.withRows(origin.rows().subList(1, 2), List.of());
-        Document.Origin first = new Document.Origin(origin.file(), "", origin.format(), false, "", Optional.empty())
+        InputDocument.Origin own = origin.withRows(origin.rows().subList(1, 2), List.of());
+        InputDocument.Origin first = new InputDocument.Origin(
+                        origin.file(), "", origin.format(), false, "", Optional.empty())
                 .withRows(origin.rows().subList(0, 1), List.of());
         return Optional.of(new RowInContext(
-                new Document.Text(text.id(), Article.of(text.id(), List.of(article.text(paragraph))), own),
-                new Document.Text(article.id(), article, first),
+                new InputDocument.Text(text.id(), Article.of(text.id(), List.of(article.text(paragraph))), own),
+                new InputDocument.Text(article.id(), article, first),
                 paragraph));
     }
 
     /** Removes the article's first row from a record that failed after it was read. */
-    public static Document.Failed ownRow(Document.Failed failure) {
+    public static InputDocument.Failed ownRow(InputDocument.Failed failure) {
         List<TableRow> rows = failure.rows();
         return rows.size() < 2
                 ? failure
-                : new Document.Failed(failure.id(), failure.reason(), failure.source(), rows.subList(1, 2));
+                : new InputDocument.Failed(failure.id(), failure.reason(), failure.source(), rows.subList(1, 2));
     }
 
     /** Returns the record that a reader hands out. */
-    Document.Text toDocument() {
+    InputDocument.Text toDocument() {
         List<TableRow> rows =
                 List.of(article.origin().rows().get(0), row.origin().rows().get(0));
-        return new Document.Text(row.id(), article.article(), row.origin().withRows(rows, List.of(-1, paragraph)));
+        return new InputDocument.Text(row.id(), article.article(), row.origin().withRows(rows, List.of(-1, paragraph)));
     }
 }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 
 /**
  * Reads the pages of a WARC or ARC file and the texts of a WET file, named by their URLs. Requests, metadata and responses
@@ -40,13 +40,13 @@ final class WarcDocuments extends DocumentReader {
         }
     }
 
-    WarcDocuments(InputStream in, String name, ReadOptions options) throws IOException {
+    WarcDocuments(InputStream in, String name, ReadSettings options) throws IOException {
         super(in, name, options, new Notices());
         this.records = new WarcRecords(in, options.largestRecord());
     }
 
     @Override
-    public @Nullable Document next() throws IOException {
+    public @Nullable InputDocument next() throws IOException {
         while (held <= options.largestRecord()) {
             WarcRecords.Entry record = records.next();
             if (record == null) {
@@ -58,10 +58,10 @@ final class WarcDocuments extends DocumentReader {
             if (address(record).startsWith("metadata:") || isOversizedMedia(record)) {
                 continue;
             }
-            Optional<Document> document =
+            Optional<InputDocument> document =
                     record.wrong().isEmpty() ? document(record) : Optional.of(failed(address(record), record.wrong()));
             if (document.isPresent()) {
-                if (document.get() instanceof Document.Text && record.isTruncated()) {
+                if (document.get() instanceof InputDocument.Text && record.isTruncated()) {
                     notices.add("a page cut off by the crawler; the remaining part was read", address(record));
                 }
                 return document.get();
@@ -85,7 +85,7 @@ final class WarcDocuments extends DocumentReader {
     }
 
     /** Reports the oldest open page as incomplete. */
-    private Document unfinished() {
+    private InputDocument unfinished() {
         Iterator<Segments> eldest = open.values().iterator();
         Segments page = eldest.next();
         eldest.remove();
@@ -98,11 +98,11 @@ final class WarcDocuments extends DocumentReader {
         return address.isEmpty() ? InputFiles.id(name) : address;
     }
 
-    private Document failed(String id, String reason) {
-        return new Document.Failed(id, InputFiles.shown(name) + ": " + id + ": " + reason);
+    private InputDocument failed(String id, String reason) {
+        return new InputDocument.Failed(id, InputFiles.shown(name) + ": " + id + ": " + reason);
     }
 
-    private Optional<Document> document(WarcRecords.Entry record) {
+    private Optional<InputDocument> document(WarcRecords.Entry record) {
         if (record.field("WARC-Segment-Number").isEmpty()) {
             return document(record, record.block());
         }
@@ -125,7 +125,7 @@ final class WarcDocuments extends DocumentReader {
                 : Optional.of(failed(address(segments.first), "a segmented page with a missing segment"));
     }
 
-    private Optional<Document> document(WarcRecords.Entry record, byte[] block) {
+    private Optional<InputDocument> document(WarcRecords.Entry record, byte[] block) {
         String id = address(record);
         try {
             String type = record.field("Content-Type");
@@ -138,13 +138,13 @@ final class WarcDocuments extends DocumentReader {
                 default -> Optional.empty();
             };
         } catch (InvalidInputException e) {
-            return Optional.of(new Document.Failed(id, String.valueOf(e.getMessage())));
+            return Optional.of(new InputDocument.Failed(id, String.valueOf(e.getMessage())));
         } catch (IOException | MalformedDataException e) {
             return Optional.of(failed(id, String.valueOf(e.getMessage())));
         }
     }
 
-    private Optional<Document> answer(WarcRecords.Entry record, HttpResponse answer) throws IOException {
+    private Optional<InputDocument> answer(WarcRecords.Entry record, HttpResponse answer) throws IOException {
         boolean page = answer.status() == 200 || answer.status() == 203;
         String type = answer.field("Content-Type");
         return page && mayBeText(type)
@@ -167,7 +167,7 @@ final class WarcDocuments extends DocumentReader {
         return type.replaceFirst("[;,].*", "").strip().toLowerCase(Locale.ROOT);
     }
 
-    private Optional<Document> document(String id, byte[] content, String type) {
+    private Optional<InputDocument> document(String id, byte[] content, String type) {
         String base = base(type);
         boolean page = base.equals("text/html")
                 || base.equals("application/xhtml+xml")
@@ -179,7 +179,7 @@ final class WarcDocuments extends DocumentReader {
         String charset = label.find() ? label.group(1) : "";
         String where = InputFiles.shown(name) + ": " + id;
         if (page) {
-            return Optional.of(Document.ofPage(
+            return Optional.of(InputDocument.ofPage(
                     id,
                     response(content, charset),
                     options.whole(),
@@ -191,6 +191,6 @@ final class WarcDocuments extends DocumentReader {
         boolean known = Charsets.ofLabel(charset).isPresent()
                 || Charsets.whyUnavailable(charset).isPresent();
         String text = known || options.encoding().isPresent() ? response(content, charset) : decode(content, where);
-        return Optional.of(Document.of(id, text, options.whole(), where, origin(Format.WARC)));
+        return Optional.of(InputDocument.of(id, text, options.whole(), where, origin(Format.WARC)));
     }
 }

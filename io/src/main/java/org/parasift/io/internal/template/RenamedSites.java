@@ -12,9 +12,9 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
-import org.parasift.classify.internal.template.TemplateKeys;
-import org.parasift.classify.internal.text.ArticleSite;
-import org.parasift.io.document.Document;
+import org.parasift.classify.internal.parts.template.TemplateKeys;
+import org.parasift.classify.internal.text.site.ArticleSite;
+import org.parasift.io.internal.document.InputDocument;
 
 /**
  * Applies the rows of a file that name a {@linkplain ArticleSite literal site}, such as a web archive, and leave some
@@ -45,7 +45,7 @@ public final class RenamedSites {
     }
 
     /** Returns an article's names if they differ and the literal one is among some sites. */
-    public static Optional<Renaming> find(Document.Text text, Set<String> literalSites) {
+    public static Optional<Renaming> find(InputDocument.Text text, Set<String> literalSites) {
         if (literalSites.isEmpty()) {
             return Optional.empty();
         }
@@ -57,7 +57,7 @@ public final class RenamedSites {
     }
 
     /** Notes the names of an article that templates are learned from. */
-    public void add(Document.Text text) {
+    public void add(InputDocument.Text text) {
         find(text, literalSites).ifPresent(this::add);
     }
 

@@ -3,7 +3,7 @@ package org.parasift.io.internal.template;
 import java.io.Serializable;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.parasift.classify.internal.text.ArticleSite;
+import org.parasift.classify.internal.text.site.ArticleSite;
 
 /** Counts how the sites of some articles relate to those of a template file. Not thread-safe. */
 public final class SiteMatches implements Serializable {

@@ -11,7 +11,7 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
-import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.classify.internal.parts.template.TemplateKeys;
 
 /**
  * Gives the rows of a template file precedence over learned templates. Combining the two sets is not enough, because a template

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.WebPage;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.markdown.FrontMatter;
 
 /** Formats the cleaned records of one output, and their lines in the log of removed text. */
@@ -68,21 +68,21 @@ public final class CleanedRecords {
     }
 
     /** Returns whether this record must, as paragraph rows do, which may wait for those of another article. */
-    public boolean isSequential(Document document) {
+    public boolean isSequential(InputDocument document) {
         return isSequential() || writesJsonRows(document);
     }
 
-    private boolean writesJsonRows(Document document) {
+    private boolean writesJsonRows(InputDocument document) {
         return json && JsonParagraphRows.holds(document);
     }
 
     /** Formats an article; {@code file} is its name in the output folder, or empty. */
-    public Entry of(Document.Text text, CleanedArticle result, String file) {
+    public Entry of(InputDocument.Text text, CleanedArticle result, String file) {
         return of(text, result, file, Optional.empty());
     }
 
     /** Formats an article with the id of the earlier one that it repeats, if any. */
-    public Entry of(Document.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
+    public Entry of(InputDocument.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
         if (table != null) {
             return rows(table, text, result, file, duplicateOf);
         }
@@ -112,11 +112,11 @@ public final class CleanedRecords {
         return checked(output, RemovedRecord.withHeading(log, mark.length(), mark.length() + added), text);
     }
 
-    private Entry checked(String output, String log, Document.Text text) {
+    private Entry checked(String output, String log, InputDocument.Text text) {
         return new Entry(output, RemovedRecord.withChecksums(log, output, RemovedRecord.original(text, json)));
     }
 
-    private Entry jsonRows(Document.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
+    private Entry jsonRows(InputDocument.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
         List<TableRow> rows = text.origin().rows();
         List<String> lines = omits(result)
                 ? Collections.nCopies(rows.size(), "")
@@ -131,7 +131,7 @@ public final class CleanedRecords {
     }
 
     /** Formats a record that could not be read. Table rows are passed through, and any other record gets a row too. */
-    public Entry of(Document.Failed failure) {
+    public Entry of(InputDocument.Failed failure) {
         if (writesJsonRows(failure)) {
             String output = order.addAll(failure.rows(), JsonParagraphRows.failed(failure));
             String log = options.logged ? RemovedRecord.failed(failure, true) : "";
@@ -164,21 +164,21 @@ public final class CleanedRecords {
     }
 
     /** Reserves table columns for the fields of a record that will be formatted later. */
-    public void expect(Document document) {
+    public void expect(InputDocument document) {
         if (table != null) {
             table.expect(document);
         }
     }
 
     /** Skips a record that an interrupted run wrote. It is cleaned again only if some of its rows were still waiting. */
-    public void skip(Document document, Function<Document.Text, CleanedArticle> cleaner) {
+    public void skip(InputDocument document, Function<InputDocument.Text, CleanedArticle> cleaner) {
         if (!isSequential(document)) {
             return;
         }
         List<TableRow> rows = CleanedTable.rows(document);
-        if (document instanceof Document.Failed failure) {
+        if (document instanceof InputDocument.Failed failure) {
             of(failure);
-        } else if (document instanceof Document.Text text && order.wouldWait(rows)) {
+        } else if (document instanceof InputDocument.Text text && order.wouldWait(rows)) {
             of(text, cleaner.apply(text), "");
         } else {
             if (table != null) {
@@ -208,7 +208,11 @@ public final class CleanedRecords {
     }
 
     private Entry rows(
-            CleanedTable into, Document.Text text, CleanedArticle result, String file, Optional<String> duplicateOf) {
+            CleanedTable into,
+            InputDocument.Text text,
+            CleanedArticle result,
+            String file,
+            Optional<String> duplicateOf) {
         List<String> results =
                 columns.stream().map(column -> column.cell(result, duplicateOf)).toList();
         List<TableRow> rows = CleanedTable.rows(text);

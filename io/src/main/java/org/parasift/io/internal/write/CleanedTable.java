@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
@@ -24,6 +23,7 @@ import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 
 /**
@@ -79,9 +79,9 @@ final class CleanedTable {
     }
 
     /** Returns the rows of a record, creating one if it is not from a table. */
-    static List<TableRow> rows(Document document) {
-        if (!(document instanceof Document.Text text)) {
-            return ((Document.Failed) document).rows();
+    static List<TableRow> rows(InputDocument document) {
+        if (!(document instanceof InputDocument.Text text)) {
+            return ((InputDocument.Failed) document).rows();
         }
         if (!text.origin().rows().isEmpty()) {
             return text.origin().rows();
@@ -94,7 +94,7 @@ final class CleanedTable {
     }
 
     /** Reserves columns for the fields of a record that will be written later. */
-    void expect(Document document) {
+    void expect(InputDocument document) {
         hasConverted |= isConverted(document);
         // The paragraph rows of a JSON file need not all have the same members.
         rows(document).stream().map(TableRow::header).distinct().forEach(columns -> {
@@ -110,8 +110,8 @@ final class CleanedTable {
         });
     }
 
-    private static boolean isConverted(Document document) {
-        return document instanceof Document.Text text
+    private static boolean isConverted(InputDocument document) {
+        return document instanceof InputDocument.Text text
                 && !text.origin().rows().isEmpty()
                 && text.origin().rows().get(0).source().isEmpty();
     }
@@ -125,10 +125,10 @@ final class CleanedTable {
     }
 
     /** Returns the header line if these are the first rows, and otherwise an empty string. */
-    String begin(Document document, List<TableRow> rows) {
+    String begin(InputDocument document, List<TableRow> rows) {
         hasConverted |= isConverted(document);
         boolean fromTsv =
-                document instanceof Document.Text text && text.origin().format() == Format.TSV;
+                document instanceof InputDocument.Text text && text.origin().format() == Format.TSV;
         return rows.isEmpty() ? "" : begin(rows.get(0).header(), fromTsv);
     }
 

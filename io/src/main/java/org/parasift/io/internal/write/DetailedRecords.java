@@ -11,9 +11,9 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.PredictionUnit.Row;
 import org.parasift.text.Paragraph;
@@ -29,12 +29,12 @@ import org.parasift.text.Paragraph;
  */
 public record DetailedRecords(String dropLabel) {
     /** Formats the predictions for an article's paragraphs. */
-    public String predictions(Document.Text document, CleanedArticle result) {
+    public String predictions(InputDocument.Text document, CleanedArticle result) {
         return predictions(document, result, PredictionUnit.PARAGRAPH);
     }
 
     /** Formats the predictions for an article, each with a reason and the probabilities of all labels. */
-    public String predictions(Document.Text document, CleanedArticle result, PredictionUnit unit) {
+    public String predictions(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
         Map<Paragraph, String> removalReasons = PredictionUnit.removalReasons(result);
         List<JsonWriter> rows = new ArrayList<>();
         for (Row row : unit.rows(document, result)) {
@@ -48,7 +48,7 @@ public record DetailedRecords(String dropLabel) {
     }
 
     /** Formats a cleaned article with the offsets of each removed span and the reason for its removal. */
-    public String cleaned(Document.Text document, CleanedArticle result) {
+    public String cleaned(InputDocument.Text document, CleanedArticle result) {
         List<JsonWriter> spans = result.removed().stream()
                 .map(span -> new JsonWriter()
                         .put("start", span.start())
@@ -59,18 +59,18 @@ public record DetailedRecords(String dropLabel) {
         return JsonRecords.done(document, Optional.of(document.cleanedText(result)), ours);
     }
 
-    private static JsonWriter start(Document.Text document, CleanedArticle result) {
+    private static JsonWriter start(InputDocument.Text document, CleanedArticle result) {
         return withExtracted(JsonRecords.withArticleResult(PredictionRecords.start(document), result), document);
     }
 
     /** Adds the text to which offsets refer, unless it is the record's text field. */
-    public static JsonWriter withExtracted(JsonWriter ours, Document.Text document) {
+    public static JsonWriter withExtracted(JsonWriter ours, InputDocument.Text document) {
         String text = document.article().text();
         return hasField(document, text) ? ours : ours.put("extracted", text);
     }
 
-    private static boolean hasField(Document.Text document, String text) {
-        Document.Origin origin = document.origin();
+    private static boolean hasField(InputDocument.Text document, String text) {
+        InputDocument.Origin origin = document.origin();
         if (origin.rows().size() == 1) {
             int column = origin.rows().get(0).header().text();
             return column >= 0 && origin.rows().get(0).cell(column).equals(text);

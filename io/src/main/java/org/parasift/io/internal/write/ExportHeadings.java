@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.press.PressArticle;
 import org.parasift.io.internal.press.PressExports;
@@ -18,22 +18,22 @@ public final class ExportHeadings {
     private ExportHeadings() {}
 
     /** Returns whether a record is an article of a press export. */
-    public static boolean isExported(Document document) {
-        return document instanceof Document.Text text
+    public static boolean isExported(InputDocument document) {
+        return document instanceof InputDocument.Text text
                 && FORMATS.contains(text.origin().format())
                 && text.origin().rows().size() == 1
                 && text.origin().rows().get(0).header().names().equals(PressArticle.COLUMNS);
     }
 
     /** Returns whether a record is from an export in HTML, Word or RTF, whose headlines are not in the text. */
-    static boolean hasSeparateTitle(Document document) {
-        return document instanceof Document.Text text
+    static boolean hasSeparateTitle(InputDocument document) {
+        return document instanceof InputDocument.Text text
                 && isExported(text)
                 && text.origin().format() != Format.TEXT;
     }
 
     /** Returns what precedes a cleaned text. It is empty if the text has its headline, or the user has excluded it. */
-    static String aboveCleaned(Document.Text text, CleanedArticle result) {
+    static String aboveCleaned(InputDocument.Text text, CleanedArticle result) {
         if (!isExported(text)) {
             return "";
         }
@@ -49,19 +49,19 @@ public final class ExportHeadings {
     }
 
     /** Returns the length of the lines that keep phrases have put above a cleaned text. */
-    static int lengthOfKeptFields(Document.Text text, CleanedArticle result) {
+    static int lengthOfKeptFields(InputDocument.Text text, CleanedArticle result) {
         return isExported(text) ? result.textWithKeptFields().indexOf(result.text()) : 0;
     }
 
     /** Returns what precedes a text that is written without cleaning. A text export still has its header. */
-    static String aboveOriginal(Document.Text text) {
+    static String aboveOriginal(InputDocument.Text text) {
         return hasSeparateTitle(text)
                 ? heading(text, title(text), text.article().text(), false)
                 : "";
     }
 
     /** A phrase rule removes only the lines of the headline that it matches. */
-    private static String titleWithoutDroppedLines(Document.Text text, CleanedArticle result) {
+    private static String titleWithoutDroppedLines(InputDocument.Text text, CleanedArticle result) {
         List<Paragraph> lines = PressExports.headlineIn(text.article().text(), text.title());
         if (lines.stream().noneMatch(line -> isDroppedByPhrase(line, result))) {
             return title(text);
@@ -80,11 +80,11 @@ public final class ExportHeadings {
                         .isPresent();
     }
 
-    private static String title(Document.Text text) {
+    private static String title(InputDocument.Text text) {
         return text.origin().rows().get(0).cell(PressArticle.COLUMNS.indexOf("title"));
     }
 
-    private static String heading(Document.Text text, String title, String body, boolean markdown) {
+    private static String heading(InputDocument.Text text, String title, String body, boolean markdown) {
         if (title.isEmpty() || !PressExports.headlineIn(body, title).isEmpty()) {
             return "";
         }

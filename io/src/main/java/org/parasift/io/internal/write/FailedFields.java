@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 
 /** Recovers the fields of a record that could not be processed, such as a JSON object without a text. */
 final class FailedFields {
@@ -17,7 +17,7 @@ final class FailedFields {
     private FailedFields() {}
 
     /** Returns the fields as the cells of a table, by name. */
-    static Map<String, String> cells(Document.Failed failure) {
+    static Map<String, String> cells(InputDocument.Failed failure) {
         Map<String, String> cells = new HashMap<>();
         for (Map.Entry<String, JsonNode> field : of(failure).properties()) {
             JsonNode value = field.getValue();
@@ -27,7 +27,7 @@ final class FailedFields {
     }
 
     /** Formats the fields and the error as a line of JSON. */
-    static String json(Document.Failed failure) {
+    static String json(InputDocument.Failed failure) {
         ObjectNode fields = of(failure);
         fields.putIfAbsent("id", fields.textNode(failure.id()));
         fields.putObject(EarlierResult.MEMBER)
@@ -37,7 +37,7 @@ final class FailedFields {
         return fields + "\n";
     }
 
-    private static ObjectNode of(Document.Failed failure) {
+    private static ObjectNode of(InputDocument.Failed failure) {
         String source = failure.rows().isEmpty()
                 ? new String(Base64.getDecoder().decode(failure.source()), StandardCharsets.UTF_8)
                 : JsonRecords.of(failure.rows().get(0));

@@ -1,6 +1,6 @@
 package org.parasift.io.internal.write;
 
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 
 /**
@@ -19,8 +19,8 @@ public final class JoinedTexts {
     }
 
     /** Notes the next record, whether its text follows or an interrupted run has written it. */
-    public void expect(Document document) {
-        markdown |= document instanceof Document.Text text
+    public void expect(InputDocument document) {
+        markdown |= document instanceof InputDocument.Text text
                 && text.origin().structure().isPresent();
     }
 

@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 
 /** Writes an article that was joined from JSON objects as those objects again, each with the article's results. */
 final class JsonParagraphRows {
     private JsonParagraphRows() {}
 
     /** Returns whether a record was joined from the objects of a JSON file. */
-    static boolean holds(Document document) {
-        if (document instanceof Document.Text text) {
+    static boolean holds(InputDocument document) {
+        if (document instanceof InputDocument.Text text) {
             return text.origin().format() == Format.JSONL
                     && !text.origin().paragraphs().isEmpty();
         }
-        return ((Document.Failed) document)
+        return ((InputDocument.Failed) document)
                 .rows().stream()
                         .anyMatch(row -> row.position() >= 0
                                 && row.json().isPresent()
@@ -28,7 +28,7 @@ final class JsonParagraphRows {
     }
 
     /** Returns a line for each row. A removed paragraph leaves an empty text. */
-    static List<String> cleaned(Document.Text text, CleanedArticle result, Optional<String> duplicateOf) {
+    static List<String> cleaned(InputDocument.Text text, CleanedArticle result, Optional<String> duplicateOf) {
         JsonWriter ours = JsonRecords.results(text, result, duplicateOf);
         List<TableRow> rows = text.origin().rows();
         return IntStream.range(0, rows.size())
@@ -41,7 +41,7 @@ final class JsonParagraphRows {
     }
 
     /** Returns a line for each row, which is unchanged unless it is not JSON. */
-    static List<String> failed(Document.Failed failure) {
+    static List<String> failed(InputDocument.Failed failure) {
         JsonWriter ours = JsonRecords.error(failure.id(), failure.reason());
         return failure.rows().stream()
                 .map(row -> row.json()

@@ -8,11 +8,11 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
-import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.io.document.Document;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Formats records as JSONL. Input fields are unchanged, and all results go into the field {@code parasift}. */
@@ -23,7 +23,7 @@ public final class JsonRecords {
     private JsonRecords() {}
 
     /** Starts the result for a record, with the metadata that a web page declares. */
-    public static JsonWriter ok(Document.Text document) {
+    public static JsonWriter ok(InputDocument.Text document) {
         JsonWriter ours = new JsonWriter().put("id", document.id()).put("status", "ok");
         document.origin().markup().ifPresent(page -> page.metadata().fields().forEach(ours::put));
         return ours;
@@ -49,18 +49,19 @@ public final class JsonRecords {
     }
 
     /** Formats a cleaned record with its results. */
-    static String cleaned(Document.Text document, String text, CleanedArticle result, Optional<String> duplicateOf) {
+    static String cleaned(
+            InputDocument.Text document, String text, CleanedArticle result, Optional<String> duplicateOf) {
         return done(document, Optional.of(text), results(document, result, duplicateOf));
     }
 
     /** Returns the results of cleaning a record. */
-    static JsonWriter results(Document.Text document, CleanedArticle result, Optional<String> duplicateOf) {
+    static JsonWriter results(InputDocument.Text document, CleanedArticle result, Optional<String> duplicateOf) {
         JsonWriter ours = withArticleResult(ok(document).put("removed", Removals.count(result)), result);
         return withDuplicate(ours, duplicateOf);
     }
 
     /** Formats a record that was only compared with the earlier ones, without its text. */
-    public static String compared(Document.Text document, Optional<String> duplicateOf) {
+    public static String compared(InputDocument.Text document, Optional<String> duplicateOf) {
         return done(document, Optional.of(""), withDuplicate(ok(document), duplicateOf));
     }
 
@@ -69,7 +70,7 @@ public final class JsonRecords {
     }
 
     /** Formats a record without changes or results. One that is neither an object nor a row has its id and text. */
-    static String original(Document.Text document) {
+    static String original(InputDocument.Text document) {
         return document.origin()
                 .json()
                 .map(json -> json.line() + "\n")
@@ -79,7 +80,7 @@ public final class JsonRecords {
     }
 
     /** Formats a processed record, replacing its text if one is given. */
-    public static String done(Document.Text document, Optional<String> text, JsonWriter ours) {
+    public static String done(InputDocument.Text document, Optional<String> text, JsonWriter ours) {
         Optional<JsonObject> json = document.origin().json();
         if (json.isPresent()) {
             return EarlierResult.removeFrom(json.get()).with(text, OURS, ours.toString()) + "\n";

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 
 /** Formats a selection of the input records without cleaning them. Not thread-safe. */
 public final class OriginalRecords {
@@ -31,21 +31,21 @@ public final class OriginalRecords {
     }
 
     /** Returns a file that holds only one record. A text file keeps its charset, and {@code csvSafe} escapes formulas in a table. */
-    public static byte[] file(Document.Text text, OutputFormat format, boolean csvSafe) {
+    public static byte[] file(InputDocument.Text text, OutputFormat format, boolean csvSafe) {
         return format == OutputFormat.TEXT
                 ? RemovedRecord.source(text)
                 : new OriginalRecords(format, csvSafe).next(text, true).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Reserves table columns for the fields of a record that will be passed later. */
-    public void expect(Document document) {
+    public void expect(InputDocument document) {
         if (table != null) {
             table.expect(document);
         }
     }
 
     /** Returns the table header if this is the first record, and the record itself if it is selected. */
-    public String next(Document.Text text, boolean selected) {
+    public String next(InputDocument.Text text, boolean selected) {
         if (table != null) {
             return rows(table, text, selected);
         }
@@ -61,7 +61,7 @@ public final class OriginalRecords {
         return table == null ? "" : table.headerLine();
     }
 
-    private static String rows(CleanedTable table, Document.Text text, boolean selected) {
+    private static String rows(CleanedTable table, InputDocument.Text text, boolean selected) {
         List<TableRow> rows = CleanedTable.rows(text);
         String header = table.begin(text, rows);
         if (!selected) {

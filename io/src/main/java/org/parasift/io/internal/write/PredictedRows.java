@@ -9,10 +9,10 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Formats records with one prediction each. Tables and JSON keep every field of the input. */
@@ -77,14 +77,14 @@ public final class PredictedRows {
     }
 
     /** Reserves table columns for the fields of a record that will be formatted later. */
-    public void expect(Document document) {
+    public void expect(InputDocument document) {
         if (table != null) {
             table.expect(document);
         }
     }
 
     /** Formats a record with its prediction. */
-    public String of(Document.Text text, Result result) {
+    public String of(InputDocument.Text text, Result result) {
         if (table != null) {
             return lines(table, text, CleanedTable.rows(text), cells(result));
         }
@@ -94,7 +94,7 @@ public final class PredictedRows {
     }
 
     /** Formats a record that could not be read. It keeps its place, so that the following ones do not shift. */
-    public String of(Document.Failed failure) {
+    public String of(InputDocument.Failed failure) {
         if (table != null) {
             List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
             cells.set(0, PredictionRecords.ERROR);
@@ -106,8 +106,8 @@ public final class PredictedRows {
     }
 
     /** Skips a record that an interrupted run wrote. */
-    public void skip(Document document) {
-        if (document instanceof Document.Failed failure) {
+    public void skip(InputDocument document) {
+        if (document instanceof InputDocument.Failed failure) {
             of(failure);
         } else if (table != null) {
             table.begin(document, CleanedTable.rows(document));
@@ -142,7 +142,7 @@ public final class PredictedRows {
         return String.join(separator, labels).replaceAll("\\R", " ") + "\n";
     }
 
-    private static String lines(CleanedTable into, Document document, List<TableRow> rows, List<String> results) {
+    private static String lines(CleanedTable into, InputDocument document, List<TableRow> rows, List<String> results) {
         StringBuilder out = new StringBuilder(into.begin(document, rows));
         rows.forEach(row -> out.append(into.line(row, results, document.id())));
         return out.toString();
@@ -164,7 +164,7 @@ public final class PredictedRows {
                 .toList();
     }
 
-    private JsonWriter json(Document.Text text, Result result) {
+    private JsonWriter json(InputDocument.Text text, Result result) {
         JsonWriter ours = JsonRecords.ok(text);
         if (options.multiLabel()) {
             ours.putJson(

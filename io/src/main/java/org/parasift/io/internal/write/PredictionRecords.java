@@ -6,11 +6,10 @@ import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.Layout;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.PredictionUnit.Row;
 
@@ -33,12 +32,12 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     /** Formats the predictions for an article's paragraphs. */
-    public String of(Document.Text text, CleanedArticle result) {
+    public String of(InputDocument.Text text, CleanedArticle result) {
         return of(text, result, PredictionUnit.PARAGRAPH);
     }
 
     /** Formats the predictions for an article. */
-    public String of(Document.Text text, CleanedArticle result, PredictionUnit unit) {
+    public String of(InputDocument.Text text, CleanedArticle result, PredictionUnit unit) {
         return switch (format) {
             case CSV, TSV -> table(false).rows(text, result, unit);
             case JSONL, JSON -> json(text, result, unit);
@@ -48,7 +47,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     /** Formats a record that could not be read. */
-    public String of(Document.Failed failure, PredictionUnit unit) {
+    public String of(InputDocument.Failed failure, PredictionUnit unit) {
         return switch (format) {
             case CSV, TSV -> table(false).row(failure, unit);
             case JSONL, JSON -> JsonRecords.failed(failure.id(), failure.reason());
@@ -62,7 +61,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         return new PredictionTable(format, reasons, titles);
     }
 
-    private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {
+    private static String json(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
         List<JsonWriter> rows = unit.rows(document, result).stream()
                 .map(row -> object(row, unit, row.reason()))
                 .toList();
@@ -71,7 +70,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     /** Starts the JSON result for a record, with the layout of a text file. */
-    static JsonWriter start(Document.Text document) {
+    static JsonWriter start(InputDocument.Text document) {
         JsonWriter ours = JsonRecords.ok(document);
         if (document.origin().format() == Format.TEXT) {
             ours.put("layout", Layout.of(document.article()).field());
@@ -94,7 +93,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         return (reason.isEmpty() ? object : object.put("reason", reason)).put("text", row.text());
     }
 
-    private String aligned(Document.Text document, List<Row> rows, PredictionUnit unit) {
+    private String aligned(InputDocument.Text document, List<Row> rows, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder(document.id());
         if (document.origin().format() == Format.TEXT) {
             lines.append("  (").append(Layout.of(document.article()).words()).append(')');

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Verdict;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.spreadsheet.FormulaEscape;
 import org.parasift.io.internal.write.PredictionUnit.Row;
@@ -28,7 +28,7 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
         return row(unit, COLUMNS, "reason", "title");
     }
 
-    String rows(Document.Text document, CleanedArticle result, PredictionUnit unit) {
+    String rows(InputDocument.Text document, CleanedArticle result, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder();
         String title = titles ? title(document) : "";
         for (Row row : titles ? unit.rows(document, result) : unit.rowsWithHeadline(document, result)) {
@@ -48,7 +48,7 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
         return lines.toString();
     }
 
-    String row(Document.Failed failure, PredictionUnit unit) {
+    String row(InputDocument.Failed failure, PredictionUnit unit) {
         List<String> values = List.of(failure.id(), "", "", "", "", "", "", ERROR, failure.reason());
         return row(unit, values, "", "");
     }
@@ -67,7 +67,7 @@ record PredictionTable(PredictionFormat format, boolean reasonFirst, boolean tit
         return reasonFirst ? extended(extended(line, reason), title) : extended(extended(line, title), reason);
     }
 
-    private static String title(Document.Text document) {
+    private static String title(InputDocument.Text document) {
         String field = document.title();
         return field.isEmpty()
                 ? document.origin().page().map(page -> page.metadata().title()).orElse("")

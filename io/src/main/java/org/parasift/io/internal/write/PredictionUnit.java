@@ -8,7 +8,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ExportedLine;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Paragraph;
 
 /** What one row of predictions describes. */
@@ -39,16 +39,16 @@ public enum PredictionUnit {
     }
 
     /** Returns the rows of an article, followed by the headline lines and fields of an export that phrases decide. */
-    List<Row> rows(Document.Text document, CleanedArticle result) {
+    List<Row> rows(InputDocument.Text document, CleanedArticle result) {
         return withExportedLines(document, result, false);
     }
 
     /** Returns these rows with every line of an export's headline, for an output that has no title. */
-    List<Row> rowsWithHeadline(Document.Text document, CleanedArticle result) {
+    List<Row> rowsWithHeadline(InputDocument.Text document, CleanedArticle result) {
         return withExportedLines(document, result, true);
     }
 
-    private List<Row> withExportedLines(Document.Text document, CleanedArticle result, boolean wholeHeadline) {
+    private List<Row> withExportedLines(InputDocument.Text document, CleanedArticle result, boolean wholeHeadline) {
         if (!ExportHeadings.hasSeparateTitle(document)) {
             return rows(result);
         }

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /**
@@ -56,8 +56,8 @@ public final class RemovedRecord {
      * @param file its file in the output folder, or an empty string
      * @param asJson whether it was written as JSONL
      */
-    public static String line(Document.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
-        Document.Origin origin = text.origin();
+    public static String line(InputDocument.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
+        InputDocument.Origin origin = text.origin();
         boolean plain = isPlain(text);
         // Text output of a table or of JSON restores the texts only, in UTF-8.
         JsonWriter line = spans(text, spans, kept, file, asJson || plain ? origin.encoding() : "");
@@ -91,17 +91,17 @@ public final class RemovedRecord {
         return line + "\n";
     }
 
-    private static boolean isPlain(Document.Text text) {
+    private static boolean isPlain(InputDocument.Text text) {
         return text.origin().format() == Format.TEXT || text.origin().format() == Format.LINES;
     }
 
     /** Returns the bytes that restoring an article from text or JSON output must produce. */
-    static byte[] original(Document.Text text, boolean asJson) {
+    static byte[] original(InputDocument.Text text, boolean asJson) {
         return asJson || isPlain(text) ? source(text) : marked(text).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Formats the log line of an article that is left out of text or JSON output. */
-    static String omitted(Document.Text text, List<RemovedSpan> spans, String file, boolean asJson) {
+    static String omitted(InputDocument.Text text, List<RemovedSpan> spans, String file, boolean asJson) {
         byte[] source = original(text, asJson);
         return spans(
                                 text,
@@ -160,7 +160,7 @@ public final class RemovedRecord {
     }
 
     /** Returns the fields that all output formats share. */
-    static JsonWriter spans(Document.Text text, List<RemovedSpan> spans, int kept, String file, String encoding) {
+    static JsonWriter spans(InputDocument.Text text, List<RemovedSpan> spans, int kept, String file, String encoding) {
         int mark = text.origin().byteOrderMark() ? 1 : 0;
         String content = text.article().text();
         JsonWriter line = new JsonWriter().put("id", text.id());
@@ -182,8 +182,8 @@ public final class RemovedRecord {
     }
 
     /** Returns the bytes that restoring an article must produce. */
-    static byte[] source(Document.Text text) {
-        Document.Origin origin = text.origin();
+    static byte[] source(InputDocument.Text text) {
+        InputDocument.Origin origin = text.origin();
         if (!origin.line().isEmpty()) {
             return Base64.getDecoder().decode(origin.line());
         }
@@ -195,15 +195,15 @@ public final class RemovedRecord {
                         .orElseGet(() -> plainSource(text));
     }
 
-    private static byte[] plainSource(Document.Text text) {
+    private static byte[] plainSource(InputDocument.Text text) {
         return (marked(text) + (text.origin().format() == Format.LINES ? "\n" : "")).getBytes(charset(text));
     }
 
-    private static String marked(Document.Text text) {
+    private static String marked(InputDocument.Text text) {
         return (text.origin().byteOrderMark() ? "\uFEFF" : "") + text.article().text();
     }
 
-    static Charset charset(Document.Text text) {
+    static Charset charset(InputDocument.Text text) {
         return Charsets.withControls(Charset.forName(
                 text.origin().encoding().isEmpty() ? "UTF-8" : text.origin().encoding()));
     }
@@ -236,20 +236,20 @@ public final class RemovedRecord {
     }
 
     /** Returns the failure of an article that was read, with the rows and bytes that tables and the log pass through. */
-    public static Document.Failed asFailure(Document.Text text, String reason) {
-        Document.Origin origin = text.origin();
+    public static InputDocument.Failed asFailure(InputDocument.Text text, String reason) {
+        InputDocument.Origin origin = text.origin();
         boolean isLine = origin.json().isPresent() || origin.format() == Format.LINES;
         String source = isLine ? Base64.getEncoder().encodeToString(source(text)) : "";
-        return new Document.Failed(text.id(), reason, source, origin.rows());
+        return new InputDocument.Failed(text.id(), reason, source, origin.rows());
     }
 
     /** Formats the log line of a record that could not be processed. */
-    public static String failed(Document.Failed record, boolean asJson) {
+    public static String failed(InputDocument.Failed record, boolean asJson) {
         JsonWriter line = failure(record, asJson);
         return (asJson ? line.put("to", "jsonl") : line) + "\n";
     }
 
-    static JsonWriter failure(Document.Failed record, boolean withRows) {
+    static JsonWriter failure(InputDocument.Failed record, boolean withRows) {
         JsonWriter line =
                 new JsonWriter().put("id", record.id()).put("status", "error").put("reason", record.reason());
         byte[] rows = source(withRows ? record.rows() : List.of());

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.internal.text.ArticleIds;
+import org.parasift.classify.internal.text.export.ArticleIds;
 import org.parasift.io.internal.data.JsonObject;
 
 /** The exemptions. Immutable, and can be sent to Spark executors. */

@@ -1,8 +1,8 @@
 package org.parasift.io.internal.write;
 
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.document.InputDocument;
 
 /**
  * Formats predictions as {@link PredictionRecords} does, and adds the column {@code title} to a table that has a press
@@ -30,12 +30,12 @@ public final class TitledPredictions {
     }
 
     /** Formats the predictions for an article. */
-    public String of(Document.Text text, CleanedArticle result, PredictionUnit unit) {
+    public String of(InputDocument.Text text, CleanedArticle result, PredictionUnit unit) {
         return table.titles() ? table.rows(text, result, unit) : records.of(text, result, unit);
     }
 
     /** Formats a record that could not be read. */
-    public String of(Document.Failed failure, PredictionUnit unit) {
+    public String of(InputDocument.Failed failure, PredictionUnit unit) {
         return table.titles() ? table.row(failure, unit) : records.of(failure, unit);
     }
 }

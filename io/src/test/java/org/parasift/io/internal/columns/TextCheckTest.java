@@ -8,9 +8,9 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.input.InputDocuments;
 
 /** A column that was chosen by its name alone causes a warning if it holds no texts. */
 class TextCheckTest {
@@ -30,13 +30,13 @@ class TextCheckTest {
         for (int i = 1; i <= rows; i++) {
             file.append(row.replace("ROW", Integer.toString(i))).append('\n');
         }
-        try (Documents documents = Documents.of(
+        try (InputDocuments documents = InputDocuments.of(
                 List.of(name),
                 "",
-                ReadOptions.DEFAULT.withEmptyRows(true),
+                ReadSettings.DEFAULT.withEmptyRows(true),
                 any -> new ByteArrayInputStream(file.toString().getBytes(UTF_8)))) {
             documents.selectingColumns(ColumnSelector.BY_NAME);
-            assertThat(documents).toIterable().hasSize(rows).hasOnlyElementsOfType(Document.Text.class);
+            assertThat(documents).toIterable().hasSize(rows).hasOnlyElementsOfType(InputDocument.Text.class);
             assertThat(documents.notices().lines())
                     .filteredOn(line -> line.contains(" holds ") || line.contains(" is empty"))
                     .isEqualTo(warning.isEmpty() ? List.of() : List.of(name + ": " + warning + " (see --text-column)"));

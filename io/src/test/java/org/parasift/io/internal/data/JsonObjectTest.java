@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.Documents;
-import org.parasift.io.document.Document;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.input.InputDocuments;
 
 class JsonObjectTest {
     private static final String TAGGED = "{'title': 'Talks', 'tags': ['a', 'b'], 'text': 'They met.'}";
@@ -57,8 +57,8 @@ class JsonObjectTest {
 
     private JsonObject read(String record) throws IOException {
         Path file = Files.writeString(folder.resolve("a.json"), record.replace('\'', '"'));
-        try (Documents documents = ArticleIO.open(file)) {
-            return ((Document.Text) documents.next()).origin().json().orElseThrow();
+        try (InputDocuments documents = ArticleIO.open(file)) {
+            return ((InputDocument.Text) documents.next()).origin().json().orElseThrow();
         }
     }
 

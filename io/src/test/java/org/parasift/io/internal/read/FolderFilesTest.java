@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.document.ReadSettings;
 
 class FolderFilesTest {
     @TempDir
@@ -20,7 +20,9 @@ class FolderFilesTest {
 
     private List<String> found(Notices notices, Format... asked) throws IOException {
         return FolderFiles.entries(
-                        folder.toString(), ReadOptions.DEFAULT.withFormat(asked.length == 0 ? null : asked[0]), notices)
+                        folder.toString(),
+                        ReadSettings.DEFAULT.withFormat(asked.length == 0 ? null : asked[0]),
+                        notices)
                 .stream()
                 .map(source -> source.folder() + "|" + folder.relativize(Path.of(source.name())))
                 .toList();
@@ -113,9 +115,9 @@ class FolderFilesTest {
                 .contains(folder.resolve("json/_temporary") + ", " + folder.resolve("table/_day=1/_copy.parquet")
                         + ", " + folder.resolve("table/_staging")
                         + ": a leftover of a Spark or Hadoop job, skipped; pass it by name to read it");
-        assertThat(FolderFiles.entries(folder + "/table/../json/_temporary", ReadOptions.DEFAULT, notices))
+        assertThat(FolderFiles.entries(folder + "/table/../json/_temporary", ReadSettings.DEFAULT, notices))
                 .hasSize(1);
-        assertThat(FolderFiles.entries(folder + "/json/../table/.", ReadOptions.DEFAULT, notices))
+        assertThat(FolderFiles.entries(folder + "/json/../table/.", ReadSettings.DEFAULT, notices))
                 .hasSize(1);
     }
 
@@ -141,7 +143,7 @@ class FolderFilesTest {
         assertThat(found(notices)).containsExactly("|gone.txt", "march/|march/a.txt", "today/|today/a.txt");
         assertThat(notices.lines()).singleElement().asString().endsWith("up: a link to an enclosing folder, skipped");
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("march"));
-        assertThat(FolderFiles.entries(link.toString(), ReadOptions.DEFAULT, new Notices()))
+        assertThat(FolderFiles.entries(link.toString(), ReadSettings.DEFAULT, new Notices()))
                 .extracting(FolderFiles.Entry::name)
                 .contains(link.resolve("a.txt").toString());
     }

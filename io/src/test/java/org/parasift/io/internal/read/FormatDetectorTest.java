@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.document.ReadSettings;
 
 class FormatDetectorTest {
     @ParameterizedTest
@@ -56,9 +56,9 @@ class FormatDetectorTest {
             })
     void theContentSaysWhatAFileIs(String name, String content, Format format) {
         byte[] head = content.replace('␊', '\n').getBytes(StandardCharsets.UTF_8);
-        assertThat(FormatDetector.detect(head, name, ReadOptions.DEFAULT)).isEqualTo(format);
+        assertThat(FormatDetector.detect(head, name, ReadSettings.DEFAULT)).isEqualTo(format);
         byte[] wide = ("\uFEFF" + content.replace('␊', '\n')).getBytes(StandardCharsets.UTF_16LE);
-        assertThat(FormatDetector.detect(wide, name, ReadOptions.DEFAULT)).isEqualTo(format);
+        assertThat(FormatDetector.detect(wide, name, ReadSettings.DEFAULT)).isEqualTo(format);
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ class FormatDetectorTest {
                 .replace('␃', '\3')
                 .replace('␄', '\4')
                 .getBytes(StandardCharsets.UTF_8);
-        assertThatThrownBy(() -> FormatDetector.detect(head, "a.txt", ReadOptions.DEFAULT))
+        assertThatThrownBy(() -> FormatDetector.detect(head, "a.txt", ReadSettings.DEFAULT))
                 .isInstanceOf(MalformedDataException.class)
                 .hasMessage(message);
     }
@@ -84,9 +84,9 @@ class FormatDetectorTest {
     @Test
     void manyCommentsAndQuotesTakeNoTime() {
         byte[] comments = "<!-- x -->".repeat(800).getBytes(StandardCharsets.UTF_8);
-        assertThat(FormatDetector.detect(comments, "a.txt", ReadOptions.DEFAULT))
+        assertThat(FormatDetector.detect(comments, "a.txt", ReadSettings.DEFAULT))
                 .isEqualTo(Format.TEXT);
         byte[] quotes = ("{\"" + "\\\" ".repeat(2700)).getBytes(StandardCharsets.UTF_8);
-        assertThat(FormatDetector.detect(quotes, "a.txt", ReadOptions.DEFAULT)).isEqualTo(Format.TEXT);
+        assertThat(FormatDetector.detect(quotes, "a.txt", ReadSettings.DEFAULT)).isEqualTo(Format.TEXT);
     }
 }

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.io.document.Document;
-import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 
 /** Crawls as tools and servers write them. Each test writes its own. */
 class WarcDocumentsTest {
@@ -131,7 +131,7 @@ class WarcDocumentsTest {
             String fields = "WARC-Type: resource␊WARC-Target-URI: u" + i + "␊WARC-Segment-Number: 1␊WARC-Record-ID: <";
             records[i] = record(fields + i + ">", "text/html", new byte[6_000]);
         }
-        ReadOptions small = ReadOptions.DEFAULT.withLargestRecord(20_000);
+        ReadSettings small = ReadSettings.DEFAULT.withLargestRecord(20_000);
         InputStream in = new ByteArrayInputStream(concat(concat(records), LAST));
         try (WarcDocuments documents = new WarcDocuments(in, "c.warc", small)) {
             List<String> texts = texts(documents);
@@ -254,7 +254,7 @@ class WarcDocumentsTest {
                                 bytes("HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\nHTTP/1.1 200 OK\r\n\r\n"),
                                 page("Story."))));
         try (WarcDocuments documents = new WarcDocuments(
-                new ByteArrayInputStream(crawl), "c.warc", ReadOptions.DEFAULT.withLargestRecord(1000))) {
+                new ByteArrayInputStream(crawl), "c.warc", ReadSettings.DEFAULT.withLargestRecord(1000))) {
             assertThat(texts(documents)).containsExactly("u: Story.");
         }
     }
@@ -298,7 +298,7 @@ class WarcDocumentsTest {
     }
 
     private static WarcDocuments open(InputStream in) throws IOException {
-        ReadOptions usual = ReadOptions.DEFAULT;
+        ReadSettings usual = ReadSettings.DEFAULT;
         return new WarcDocuments(in, "c.warc", usual);
     }
 
@@ -310,12 +310,12 @@ class WarcDocumentsTest {
 
     private static List<String> texts(WarcDocuments documents) throws IOException {
         List<String> texts = new ArrayList<>();
-        for (Document document = documents.next(); document != null; document = documents.next()) {
+        for (InputDocument document = documents.next(); document != null; document = documents.next()) {
             texts.add(
-                    document instanceof Document.Text text
+                    document instanceof InputDocument.Text text
                             ? text.id() + ": " + text.article().text().strip()
                             : document.id() + " failed: "
-                                    + ((Document.Failed) document).reason().replaceFirst("^c.warc: [^:]*: ", ""));
+                                    + ((InputDocument.Failed) document).reason().replaceFirst("^c.warc: [^:]*: ", ""));
         }
         return texts;
     }

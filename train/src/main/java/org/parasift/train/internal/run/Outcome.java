@@ -13,12 +13,13 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.tribuo.internal.TribuoFit;
+import org.parasift.train.internal.fit.TribuoFit;
+import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.result.TrainingOutput;
 
 /** A trained model with its scores. Nothing is written until {@link #save}. */
 public sealed interface Outcome {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.ExtractedRows;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**

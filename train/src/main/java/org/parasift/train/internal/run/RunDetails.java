@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.Model;
 import org.parasift.train.Choice;
-import org.parasift.train.ModelSelection;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.result.ModelSelection;
 
 /** The outcome of a run, and what its model was compared with. */
 public sealed interface RunDetails {

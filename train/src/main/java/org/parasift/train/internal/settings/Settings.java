@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.io.internal.data.Resources;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.internal.fit.TreeSpec;
 
 /**
  * Validated training settings, by key. Immutable and thread-safe.

@@ -8,7 +8,7 @@ import java.util.function.DoublePredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.network.NetworkSection;
+import org.parasift.classify.internal.parts.network.NetworkSection;
 
 /**
  * The values that a setting accepts. The last word of a key selects its type, so a new setting needs no declaration in

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.FineTuneRun;
-import org.parasift.train.ModelSelection;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.result.ModelSelection;
 
 /**
  * Compares the held-out scores of a trained model with those of the model that the user already has.

@@ -1,8 +1,8 @@
 package org.parasift.train.internal.summary;
 
 import java.util.Map;
-import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.SolverTrainer;
+import org.parasift.train.internal.finetune.FineTuner;
 
 /** Names the code that fitted a model, and Tribuo's part in it. */
 public final class TrainerName {

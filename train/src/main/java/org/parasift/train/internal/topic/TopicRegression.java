@@ -11,7 +11,7 @@ import org.parasift.features.Page;
 import org.parasift.text.MarkdownText;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
-import org.parasift.train.fit.TwoClassRegression;
+import org.parasift.train.internal.fit.TwoClassRegression;
 import org.parasift.train.internal.settings.Settings;
 
 /** Turns labelled articles into the rows of a logistic regression, and solves it. */

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.parasift.classify.TopicModel;
-import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.features.VectorTable;
-import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 
 /**

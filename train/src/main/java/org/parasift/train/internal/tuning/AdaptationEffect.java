@@ -3,8 +3,8 @@ package org.parasift.train.internal.tuning;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.eval.PairedComparison;
 
 /**
  * Compares a model before and after adaptation, on labelled articles that neither was trained on.

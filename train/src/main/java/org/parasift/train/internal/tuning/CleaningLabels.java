@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
-import org.parasift.classify.internal.settings.LabelNames;
+import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;

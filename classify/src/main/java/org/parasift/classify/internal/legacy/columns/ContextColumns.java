@@ -2,8 +2,8 @@ package org.parasift.classify.internal.legacy.columns;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.tree.UsedColumns;
-import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.classify.internal.math.tree.UsedColumns;
+import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.features.Page;
 import org.parasift.features.text.Buffers;
 

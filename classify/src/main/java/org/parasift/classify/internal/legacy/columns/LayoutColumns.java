@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.columns.SentenceScorer.Scores;
+import org.parasift.classify.internal.math.tree.UsedColumns;
 import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.GuardedPattern;
-import org.parasift.classify.internal.text.Layout;
-import org.parasift.classify.internal.text.LineForm;
-import org.parasift.classify.internal.tree.UsedColumns;
+import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.classify.internal.text.lines.LineForm;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.text.Chars;
 

@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.legacy.columns;
 
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.text.LineForm;
+import org.parasift.classify.internal.text.lines.LineForm;
 
 /** Decides which sentence of a paragraph with boilerplate wording is story text. A model is calibrated with one rule. */
 public interface StorySentenceRule {

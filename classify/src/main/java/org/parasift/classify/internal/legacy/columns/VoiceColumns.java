@@ -9,7 +9,7 @@ import static org.parasift.classify.internal.legacy.columns.VoiceWords.YOU;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.tree.UsedColumns;
+import org.parasift.classify.internal.math.tree.UsedColumns;
 import org.parasift.features.text.Buffers;
 
 /**

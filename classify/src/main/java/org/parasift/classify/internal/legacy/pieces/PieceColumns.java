@@ -3,9 +3,9 @@ package org.parasift.classify.internal.legacy.pieces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.parasift.classify.internal.segmenter.Row;
-import org.parasift.classify.internal.segmenter.Segment;
-import org.parasift.classify.internal.segmenter.SentenceBoundaries;
+import org.parasift.classify.internal.parts.segmenter.Row;
+import org.parasift.classify.internal.parts.segmenter.Segment;
+import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.features.text.Chars;
 
 /**

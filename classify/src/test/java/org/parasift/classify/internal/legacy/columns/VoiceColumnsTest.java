@@ -13,7 +13,7 @@ import org.parasift.classify.StoredTrees;
 import org.parasift.classify.TreeParts;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.tree.UsedColumns;
+import org.parasift.classify.internal.math.tree.UsedColumns;
 
 class VoiceColumnsTest {
     private static final String STORY = """

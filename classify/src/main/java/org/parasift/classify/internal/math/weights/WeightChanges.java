@@ -1,0 +1,138 @@
+package org.parasift.classify.internal.math.weights;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.parasift.classify.Link;
+import org.parasift.features.Idf;
+import org.parasift.features.KeyTable;
+import org.parasift.features.Knowledge;
+
+/** Derives linear weights from others by compacting them, merging two labels into one column, or adding to a column. */
+public final class WeightChanges {
+    private WeightChanges() {}
+
+    /** Creates the weights for two labels, keeping only their difference if the link function allows it. */
+    public static LinearWeights ofTwo(Link link, double[] bias, long[] keys, double[] weights) {
+        boolean difference =
+                link == Link.SOFTMAX || (link == Link.ONE_VS_REST && isOpposite(bias) && isOpposite(weights));
+        return difference
+                ? LinearWeights.sorted(difference(link, bias), keys, difference(link, weights))
+                : LinearWeights.sorted(bias, keys, weights);
+    }
+
+    private static boolean isOpposite(double[] pairs) {
+        return IntStream.range(0, pairs.length / 2).allMatch(i -> pairs[2 * i] == -pairs[2 * i + 1]);
+    }
+
+    /** Converts pairs of scores to the log-odds of the second label under a link function. */
+    private static double[] difference(Link link, double[] pairs) {
+        double share = link == Link.SOFTMAX ? 1 : 0.5;
+        double[] difference = new double[pairs.length / 2];
+        Arrays.setAll(difference, i -> share * (pairs[2 * i + 1] - pairs[2 * i]));
+        return difference;
+    }
+
+    /**
+     * Keeps at most {@code maxRows} rows, those whose weights differ most between columns, and quantizes them to
+     * {@value Quantization#COMPACT_BITS}-bit keys and 8-bit weights.
+     */
+    public static LinearWeights compact(LinearWeights weights, int maxRows) {
+        int columns = weights.outputs();
+        Quantization quantization = new Quantization(Quantization.COMPACT_BITS, scales(weights));
+        long mask = KeyTable.high(Quantization.COMPACT_BITS);
+        double[] spreads = new double[weights.rows()];
+        Arrays.setAll(spreads, row -> spread(weights, row));
+        double least = maxRows <= 0 || maxRows >= spreads.length
+                ? 0
+                : Arrays.stream(spreads).sorted().toArray()[spreads.length - maxRows];
+        List<Integer> kept = IntStream.range(0, weights.rows())
+                .filter(row -> spreads[row] > 0 && spreads[row] >= least)
+                .boxed()
+                .sorted(Comparator.comparingDouble(row -> -spreads[row])) // stable, so earlier rows win ties
+                .limit(maxRows)
+                .sorted()
+                .toList();
+        long[] newKeys = new long[kept.size()];
+        float[] newWeights = new float[newKeys.length * columns];
+        int rows = 0;
+        for (int row : kept) {
+            long key = weights.key(row) & mask;
+            if (rows == 0 || newKeys[rows - 1] != key) {
+                for (int c = 0; c < columns; c++) {
+                    newWeights[rows * columns + c] = quantization.rounded(weights.weight(row, c), c);
+                }
+                newKeys[rows++] = key;
+            }
+        }
+        return LinearWeights.of(
+                weights.biases(),
+                Arrays.copyOf(newKeys, rows),
+                Arrays.copyOf(newWeights, rows * columns),
+                quantization);
+    }
+
+    /** Returns the step size that fits each column's largest weight into 8 bits. */
+    private static List<Float> scales(LinearWeights weights) {
+        List<Float> scales = new ArrayList<>();
+        for (int c = 0; c < weights.outputs(); c++) {
+            float scale = 0;
+            for (int row = 0; row < weights.rows(); row++) {
+                scale = Math.max(scale, Math.abs(weights.weight(row, c)) / 127);
+            }
+            scales.add(scale);
+        }
+        return scales;
+    }
+
+    /** Returns the largest difference that a row can cause between two scores. */
+    private static double spread(LinearWeights weights, int row) {
+        double least = weights.outputs() == 1 ? 0 : Double.POSITIVE_INFINITY;
+        double most = weights.outputs() == 1 ? 0 : Double.NEGATIVE_INFINITY;
+        for (int c = 0; c < weights.outputs(); c++) {
+            least = Math.min(least, weights.weight(row, c));
+            most = Math.max(most, weights.weight(row, c));
+        }
+        return most - least;
+    }
+
+    /** Keeps only the names of features that have weights. */
+    public static SortedMap<Long, String> only(LinearWeights weights, SortedMap<Long, String> names) {
+        SortedMap<Long, String> fewer = new TreeMap<>();
+        long mask = KeyTable.high(weights.quantization().keyBits());
+        names.forEach((key, name) -> {
+            if (weights.has(key & mask)) {
+                fewer.put(key & mask, name);
+            }
+        });
+        return fewer;
+    }
+
+    /** Keeps only the idf of features that have weights. */
+    public static Knowledge only(LinearWeights weights, Knowledge knowledge) {
+        return knowledge.idf().map(idf -> knowledge.with(only(weights, idf))).orElse(knowledge);
+    }
+
+    /** Returns the idf of the features that have weights, in the same rows and quantized to 256 levels. */
+    private static Idf only(LinearWeights weights, Idf idf) {
+        long[] keys = new long[weights.rows()];
+        Arrays.setAll(keys, weights::key);
+        float[] found = new float[keys.length];
+        float least = Float.POSITIVE_INFINITY;
+        float most = 0;
+        for (int i = 0; i < idf.size(); i++) {
+            int row = weights.table().row(idf.key(i));
+            if (row >= 0) {
+                found[row] = idf.weight(i);
+                least = Math.min(least, found[row]);
+                most = Math.max(most, found[row]);
+            }
+        }
+        least = Math.min(least, most);
+        return Idf.compact(keys, found, new Idf.Steps(weights.quantization().keyBits(), least, (most - least) / 255));
+    }
+}

@@ -1,9 +1,0 @@
-/**
- * Stores and applies multi-label models. Internal: may change in any release.
- *
- * <p>Start with {@code MultiLabelModel}. {@code SparseWeights} holds one {@code LabelWeights} per label, ordered by feature.
- */
-@NullMarked
-package org.parasift.classify.internal.multilabel;
-
-import org.jspecify.annotations.NullMarked;

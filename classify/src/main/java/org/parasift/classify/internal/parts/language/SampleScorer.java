@@ -1,0 +1,69 @@
+package org.parasift.classify.internal.parts.language;
+
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.parts.multilabel.SparseWeights;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Page;
+
+/** Linear classifiers over the n-grams of a short text. Immutable and thread-safe. */
+public final class SampleScorer {
+    private final FeatureExtractor extractor;
+    private final int outputs;
+    private final Supplier<SparseWeights> weights;
+
+    /** Creates a scorer for weights that were trained on a recipe without learned tables. */
+    public SampleScorer(FeatureRecipe recipe, SparseWeights weights) {
+        this(recipe, weights.labels(), () -> weights);
+    }
+
+    private SampleScorer(FeatureRecipe recipe, int outputs, Supplier<SparseWeights> weights) {
+        this.extractor = recipe.compile();
+        this.outputs = outputs;
+        this.weights = weights;
+    }
+
+    int outputs() {
+        return outputs;
+    }
+
+    FeatureRecipe recipe() {
+        return extractor.recipe();
+    }
+
+    SparseWeights weights() {
+        return weights.get();
+    }
+
+    /** Writes the scores of the text that is open in a page. */
+    void score(Page page, FeatureVector scratch, double[] into) {
+        extractor.bags(page, 0, scratch);
+        weights.get().score(scratch, into);
+    }
+
+    /** Returns the index of the highest score other than the excluded one. */
+    static int highest(double[] scores, int excluded) {
+        int best = excluded == 0 ? 1 : 0;
+        for (int i = best + 1; i < scores.length; i++) {
+            if (i != excluded && scores[i] > scores[best]) {
+                best = i;
+            }
+        }
+        return best;
+    }
+
+    void write(ModelWriter to) throws IOException {
+        to.writeText(extractor.recipe().toString());
+        weights.get().write(to);
+    }
+
+    static SampleScorer read(ModelReader from) {
+        FeatureRecipe recipe = FeatureRecipe.parse(from.readText("recipe"));
+        int outputs = SparseWeights.peekLabels(from);
+        return new SampleScorer(recipe, outputs, from.defer(SparseWeights::skip, SparseWeights::read));
+    }
+}

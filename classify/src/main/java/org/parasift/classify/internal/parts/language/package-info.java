@@ -1,0 +1,11 @@
+/**
+ * Identifies the language of a text. Internal: may change in any release.
+ *
+ * <p>Start with {@code LanguageDetector}, which names a language, and its {@code EnglishCheck}, which measures how much
+ * of a text is English. {@code LearnedDetector} implements both with trained weights, and {@code RuleBasedDetector} with
+ * the rules of earlier models. {@code Mojibake} detects text that was decoded with the wrong charset.
+ */
+@NullMarked
+package org.parasift.classify.internal.parts.language;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,11 @@
+/**
+ * Scores the blocks of a web page, in any language. Internal: may change in any release.
+ *
+ * <p>Start with {@code BlockScores}, which applies a {@code BlockModel} to {@code BlockRows}. {@code BlockFeatures}
+ * computes the rows from a {@code PageTree}, through {@code BlockText} and {@code BlockLayout}. {@code PooledColumns} adds
+ * to the second stage. {@code StoryParts} finds the headline, standfirst and captions.
+ */
+@NullMarked
+package org.parasift.classify.internal.parts.markup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,202 @@
+package org.parasift.classify.internal.parts.multilabel;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.parasift.classify.Calibration;
+import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.Reason;
+import org.parasift.classify.internal.format.CalibrationSection;
+import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.RecipeSections;
+import org.parasift.classify.internal.format.SelfCheck;
+import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureNames;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Idf;
+import org.parasift.features.Knowledge;
+import org.parasift.features.Page;
+import org.parasift.text.ParagraphSplitter;
+
+/** The contents of a multi-label model file. A label's score is its log-odds before calibration. Immutable and thread-safe. */
+public final class MultiLabelModel {
+    private static final int FORMAT_VERSION = 5;
+    private static final int FORMAT_VERSION_WITH_ENCODER = 9;
+    private static final List<String> SECTIONS =
+            List.of(ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "MANI", "GOLD");
+
+    private final FeatureExtractor extractor;
+    private final Optional<Idf> idf;
+    private final List<String> labels;
+    private final SparseWeights weights;
+    private final LabelRule rule;
+    private final Calibration.Curve calibration;
+    private final SortedMap<String, String> manifest;
+    private final List<String> selfCheckTexts;
+    private final ThreadLocal<Scratch> scratch =
+            ThreadLocal.withInitial(() -> new Scratch(new Page(), new FeatureVector()));
+
+    private record Scratch(Page page, FeatureVector features) {}
+
+    /**
+     * Creates a model.
+     *
+     * @param idf the inverse document frequencies, if the recipe uses them
+     * @param labels the labels, sorted
+     * @param calibration applies to the probability of every label
+     * @param selfCheckTexts texts whose probabilities are stored in the file and verified when it is read
+     * @throws IllegalArgumentException if the parts do not match
+     */
+    public MultiLabelModel(
+            FeatureRecipe recipe,
+            Optional<Idf> idf,
+            List<String> labels,
+            SparseWeights weights,
+            LabelRule rule,
+            Calibration.Curve calibration,
+            Map<String, String> manifest,
+            List<String> selfCheckTexts) {
+        if (labels.isEmpty() || !labels.equals(List.copyOf(new TreeSet<>(labels)))) {
+            throw new IllegalArgumentException("labels " + labels + " (expected at least one, sorted, each once)");
+        }
+        if (weights.labels() != labels.size()) {
+            throw new IllegalArgumentException("weights for " + weights.labels() + " labels, not " + labels.size());
+        }
+        if (recipe.weighting().idf() != idf.isPresent()) {
+            throw new IllegalArgumentException("the recipe and the model disagree on idf weights");
+        }
+        this.extractor = recipe.compile(idf.map(Knowledge.NONE::with).orElse(Knowledge.NONE));
+        this.idf = idf;
+        this.labels = List.copyOf(labels);
+        this.weights = weights;
+        this.rule = rule;
+        this.calibration = calibration;
+        this.manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
+        // An encoder varies slightly by processor, and has a check of its own.
+        this.selfCheckTexts = recipe.encoder().isPresent() ? List.of() : List.copyOf(selfCheckTexts);
+    }
+
+    public FeatureRecipe recipe() {
+        return extractor.recipe();
+    }
+
+    public List<String> labels() {
+        return labels;
+    }
+
+    public LabelRule rule() {
+        return rule;
+    }
+
+    public SortedMap<String, String> manifest() {
+        return manifest;
+    }
+
+    /** Returns the score of each label for a text. */
+    public double[] scores(String text) {
+        return weights.scores(extract(text).features());
+    }
+
+    /** Converts a label's score to its calibrated probability. */
+    public double probability(double score) {
+        return calibration.apply(Logistic.of(score));
+    }
+
+    /** Returns the indices of the predicted labels. A text without a known feature gets none. */
+    public int[] select(double[] scores) {
+        boolean noEvidence = weights.size() > 0 && weights.areBiases(scores);
+        return noEvidence ? new int[0] : rule.select(scores);
+    }
+
+    /** Returns the terms that sum exactly to one label's score, starting with the bias. */
+    public List<Reason> reasons(String text, int label) {
+        Scratch open = extract(text);
+        FeatureNames names = new FeatureNames();
+        extractor.extract(open.page(), 0, names);
+        return weights.reasons(open.features(), names, label);
+    }
+
+    private Scratch extract(String text) {
+        Scratch own = scratch.get();
+        own.page().open(ParagraphSplitter.trim(text), extractor.tokenizer());
+        extractor.extract(own.page(), 0, own.features());
+        return own;
+    }
+
+    /** Writes the model in the {@code .psm} format. */
+    public void write(OutputStream out) throws IOException {
+        int version = recipe().encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION;
+        ModelContainer.write(version, this::writeSections, out);
+    }
+
+    private void writeSections(ModelWriter file) throws IOException {
+        file.section(ModelContainer.MULTI_LABEL, to -> {
+            to.writeDouble(rule.threshold());
+            to.writeBoolean(rule.atLeastOne());
+            weights.write(to);
+        });
+        RecipeSections.write(recipe(), file);
+        file.section("LABL", to -> to.writeTexts(labels));
+        file.optional("IDFS", idf, WeightSections::writeIdf);
+        file.section("CALI", to -> CalibrationSection.write(calibration, to));
+        file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
+        file.section(
+                "GOLD",
+                to -> to.writeAll(
+                        selfCheckTexts,
+                        text -> SelfCheck.of(text, probabilities(text)).write(to)));
+    }
+
+    /** Reads a model, and throws {@link ModelFormatException} if the bytes are not one that this version can use. */
+    public static MultiLabelModel read(byte[] bytes) {
+        ModelReader in = ModelContainer.open(bytes);
+        if (!ModelContainer.isMultiLabel(bytes)) {
+            throw new ModelFormatException("not a multi-label model (in Java, use ParagraphClassifier)");
+        }
+        try {
+            return readSections(new ModelContainer(in, SECTIONS));
+        } catch (IllegalArgumentException e) {
+            throw new ModelFormatException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static MultiLabelModel readSections(ModelContainer file) {
+        record Scoring(LabelRule rule, SparseWeights weights) {}
+        Scoring scoring = file.required(ModelContainer.MULTI_LABEL, from -> {
+            LabelRule rule = new LabelRule(from.readDouble("threshold"), from.readChoice(2, "minimum of labels") == 1);
+            return new Scoring(rule, SparseWeights.read(from));
+        });
+        List<String> labels = file.required("LABL", from -> from.readTexts("labels"));
+        List<SelfCheck> checks = file.required("GOLD", from -> SelfCheck.readAll(from, labels.size()));
+        if (!(file.required("CALI", CalibrationSection::read) instanceof Calibration.Curve calibration)) {
+            throw new ModelFormatException("one calibration curve per label (expected one for all labels)");
+        }
+        MultiLabelModel model = new MultiLabelModel(
+                RecipeSections.read(file),
+                file.optional("IDFS", WeightSections::readIdf),
+                labels,
+                scoring.weights(),
+                scoring.rule(),
+                calibration,
+                file.required("MANI", ModelContainer::readManifest),
+                checks.stream().map(SelfCheck::text).toList());
+        checks.forEach(check -> check.verify(model.probabilities(check.text()), labels));
+        return model;
+    }
+
+    private double[] probabilities(String text) {
+        return Arrays.stream(scores(text)).map(this::probability).toArray();
+    }
+}

@@ -1,0 +1,133 @@
+package org.parasift.classify.internal.parts.topic;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Map;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Idf;
+import org.parasift.features.KeyTable;
+import org.parasift.features.Subwords;
+import org.parasift.features.VectorTable;
+
+/** Stores and applies the weights of {@code SubwordWeights}. Immutable and thread-safe. */
+public final class FoldedSubwords {
+    private static final int KEY_BITS = 40;
+
+    /** Added to the squared norm, so that a short text has an uncertain prediction. */
+    private static final double NORM_SMOOTHING = 3;
+
+    /** The key of each subword and the length of its vector. */
+    private final Idf lengths;
+
+    private final Subwords vocabulary;
+    private final float step;
+    private final byte[] levels;
+
+    private FoldedSubwords(Idf lengths, boolean splitsWords, float step, byte[] levels) {
+        if (!Float.isFinite(step * Byte.MAX_VALUE * Byte.MAX_VALUE)) {
+            throw new IllegalArgumentException("subword weight step " + step + " (expected a finite number)");
+        }
+        this.lengths = lengths;
+        this.vocabulary = new Subwords(lengths.table(), splitsWords);
+        this.step = step;
+        this.levels = levels;
+    }
+
+    /** Quantizes the length and the weight of each row of a table to one byte each. */
+    public static FoldedSubwords of(VectorTable table, float[] lengths, float[] weights) {
+        long[] keys = new long[table.size()];
+        Arrays.setAll(keys, row -> table.key(row) & KeyTable.high(KEY_BITS));
+        float maxLength = Float.MIN_NORMAL;
+        float maxWeight = Float.MIN_NORMAL;
+        for (int row = 0; row < keys.length; row++) {
+            maxLength = Math.max(maxLength, lengths[row]);
+            maxWeight = Math.max(maxWeight, Math.abs(weights[row]));
+        }
+        long[] sortedKeys = new long[keys.length];
+        float[] sortedLengths = new float[keys.length];
+        byte[] levels = new byte[keys.length];
+        int size = 0;
+        for (int row : KeyTable.order(keys)) {
+            // Of two subwords whose shortened keys collide, the earlier one is more frequent.
+            if (size == 0 || sortedKeys[size - 1] != keys[row]) {
+                sortedKeys[size] = keys[row];
+                sortedLengths[size] = lengths[row];
+                // Most weights are small, so the levels are spaced quadratically.
+                double level = Math.rint(Byte.MAX_VALUE * Math.sqrt(Math.abs(weights[row]) / maxWeight));
+                levels[size++] = (byte) Math.copySign(level, weights[row]);
+            }
+        }
+        return new FoldedSubwords(
+                Idf.compact(
+                        Arrays.copyOf(sortedKeys, size),
+                        Arrays.copyOf(sortedLengths, size),
+                        new Idf.Steps(KEY_BITS, 0, maxLength / 255)),
+                table.subwords().splitsWords(),
+                maxWeight / Byte.MAX_VALUE / Byte.MAX_VALUE,
+                Arrays.copyOf(levels, size));
+    }
+
+    /** Returns the smoothed length of a vector, given the sum of {@code count * length * length} over its subwords. */
+    public static double norm(double squares) {
+        return Math.sqrt(NORM_SMOOTHING + squares);
+    }
+
+    Subwords vocabulary() {
+        return vocabulary;
+    }
+
+    /** Returns the log-odds for the counts of an article's subwords. */
+    double logit(FeatureVector counts) {
+        double sum = 0;
+        for (int i = 0; i < counts.size(); i++) {
+            sum += term(counts, i);
+        }
+        return sum / norm(counts);
+    }
+
+    /** Adds a multiple of each subword's part of the log-odds to a map, by row. */
+    void contributions(FeatureVector counts, double factor, Map<Long, Double> into) {
+        double norm = norm(counts);
+        for (int i = 0; i < counts.size(); i++) {
+            into.put(counts.key(i), factor * term(counts, i) / norm);
+        }
+    }
+
+    private double term(FeatureVector counts, int i) {
+        int level = levels[(int) counts.key(i)];
+        return Math.sqrt(counts.value(i)) * step * level * Math.abs(level);
+    }
+
+    private double norm(FeatureVector counts) {
+        double squares = 0;
+        for (int i = 0; i < counts.size(); i++) {
+            double length = lengths.weight((int) counts.key(i));
+            squares += counts.value(i) * length * length;
+        }
+        return norm(squares);
+    }
+
+    void write(ModelWriter to) throws IOException {
+        WeightSections.writeIdf(lengths, to);
+        to.writeBoolean(vocabulary.splitsWords());
+        to.writeFloat(step);
+        to.write(levels);
+    }
+
+    static void skip(ModelReader from) {
+        int subwords = WeightSections.skipIdf(from);
+        from.skip(Byte.BYTES + Float.BYTES + subwords);
+    }
+
+    static FoldedSubwords read(ModelReader from) {
+        Idf lengths = WeightSections.readIdf(from);
+        return new FoldedSubwords(
+                lengths,
+                from.readChoice(2, "subword splitting") == 1,
+                from.readFloats(1, "subword weight step")[0],
+                from.readBytes(lengths.size(), "subword weights"));
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Estimates the topic of an article. Internal: may change in any release.
+ *
+ * <p>{@code TopicClassifier} holds the weights and thresholds, and {@code TopicScorer} applies them. {@code SubwordModel}
+ * and {@code FoldedSubwords} are the multilingual part.
+ */
+@NullMarked
+package org.parasift.classify.internal.parts.topic;
+
+import org.jspecify.annotations.NullMarked;

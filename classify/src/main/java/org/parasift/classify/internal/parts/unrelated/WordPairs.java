@@ -1,0 +1,178 @@
+package org.parasift.classify.internal.parts.unrelated;
+
+import org.parasift.features.Page;
+import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.text.ArticleText;
+import org.parasift.token.TokenKind;
+import org.parasift.token.Tokenizer;
+import org.parasift.token.Tokens;
+
+/**
+ * The distinct words and punctuation marks at the start of a paragraph, and their pairs, each hashed to a row of a table.
+ * All numbers count as one word, and web addresses are skipped. Reusable; owned by one thread.
+ */
+public final class WordPairs {
+    private static final int ROW_BITS = 18;
+
+    /** The number of rows. Stored models depend on it, and on the hashes. */
+    public static final int ROWS = 1 << ROW_BITS;
+
+    private static final int MAX_ITEMS = 120;
+
+    /** Each item gives itself and a pair, and the last one also a pair with the end. */
+    private static final int MAX_FEATURES = 2 * MAX_ITEMS + 1;
+
+    private static final long EDGE = FeatureKeys.of("edge");
+    private static final long MARK = FeatureKeys.of("mark");
+    private static final long NUMBER = FeatureKeys.of("number");
+
+    /** One bit per row. */
+    private final long[] seen = new long[ROWS / Long.SIZE];
+
+    // By feature: its row, and its first and last item. The edges are the items -1 and itemCount.
+    private final int[] rows = new int[MAX_FEATURES];
+    private final int[] firstItems = new int[MAX_FEATURES];
+    private final int[] lastItems = new int[MAX_FEATURES];
+    private int size;
+
+    // By item, which is a word or a mark: its offsets in the page.
+    private final int[] starts = new int[MAX_ITEMS];
+    private final int[] ends = new int[MAX_ITEMS];
+    private int itemCount;
+    private long previous;
+
+    /** Creates an empty buffer. */
+    public WordPairs() {}
+
+    /** Reads the paragraphs from {@code first} to {@code last}, inclusive, as one. */
+    public void read(Page page, int first, int last) {
+        clear();
+        ArticleText text = page.entries().text();
+        Tokens tokens = text.tokens();
+        char[] chars = text.chars();
+        int offset = text.start(first);
+        int end = text.end(last);
+        for (int token = text.firstToken(first); token < text.endToken(last) && itemCount < MAX_ITEMS; token++) {
+            int start = tokens.start(token);
+            if (start < offset) {
+                continue; // inside an address
+            }
+            addMarks(chars, offset, start);
+            offset = tokens.end(token);
+            if (startsAddress(chars, start, offset, end)) {
+                offset = nextSpace(chars, offset, end);
+            } else {
+                addItem(tokens.kind(token) == TokenKind.NUMBER ? NUMBER : tokens.hash(token), start, offset);
+            }
+        }
+        addMarks(chars, offset, end);
+        if (itemCount > 0 && itemCount < MAX_ITEMS) {
+            add(FeatureKeys.mix(previous, EDGE), itemCount - 1, itemCount);
+        }
+    }
+
+    private void clear() {
+        for (int i = 0; i < size; i++) {
+            seen[rows[i] / Long.SIZE] = 0;
+        }
+        size = 0;
+        itemCount = 0;
+        previous = EDGE;
+    }
+
+    /** Returns whether a word is a scheme, as in {@code https://}, or a host before a path, as in {@code t.co/}. */
+    private static boolean startsAddress(char[] chars, int start, int end, int limit) {
+        if (end + 1 >= limit) {
+            return false;
+        }
+        if (chars[end] != '/') {
+            return chars[end] == ':' && chars[end + 1] == '/';
+        }
+        return Character.isLetter(chars[end - 1]) && new String(chars, start, end - start).contains(".");
+    }
+
+    private static int nextSpace(char[] chars, int from, int limit) {
+        int offset = from;
+        while (offset < limit && !isSpace(chars[offset])) {
+            offset++;
+        }
+        return offset;
+    }
+
+    private static boolean isSpace(char c) {
+        return c <= ' ' || Character.isSpaceChar(c);
+    }
+
+    private void addMarks(char[] chars, int from, int to) {
+        for (int i = from; i < to && itemCount < MAX_ITEMS; i++) {
+            if (!isSpace(chars[i])) {
+                addItem(FeatureKeys.mix(MARK, plain(chars[i])), i, i + 1);
+            }
+        }
+    }
+
+    /** Typographic marks would reveal the source of a training text. */
+    private static char plain(char mark) {
+        return switch (mark) {
+            case '“', '”', '„', '«', '»' -> '"';
+            case '‘', '’', '`', '´' -> '\'';
+            case '–', '—' -> '-';
+            case '£', '€' -> '$';
+            default -> mark;
+        };
+    }
+
+    private void addItem(long key, int start, int end) {
+        if (itemCount < MAX_ITEMS) {
+            starts[itemCount] = start;
+            ends[itemCount] = end;
+            add(FeatureKeys.mix(previous, key), itemCount - 1, itemCount);
+            previous = FeatureKeys.mix(FeatureKeys.WORD, key);
+            add(previous, itemCount, itemCount);
+            itemCount++;
+        }
+    }
+
+    private void add(long key, int firstItem, int lastItem) {
+        int row = (int) (key >>> (Long.SIZE - ROW_BITS));
+        if ((seen[row / Long.SIZE] & (1L << row)) == 0) {
+            seen[row / Long.SIZE] |= 1L << row;
+            rows[size] = row;
+            firstItems[size] = firstItem;
+            lastItems[size++] = lastItem;
+        }
+    }
+
+    /** Returns the number of features. */
+    public int size() {
+        return size;
+    }
+
+    public int row(int feature) {
+        return rows[feature];
+    }
+
+    /** Returns the divisor that makes sums over long and short paragraphs comparable. */
+    public double norm() {
+        return Math.sqrt(Math.max(1, size));
+    }
+
+    /** Returns the name of a feature in an explanation, such as {@code word:sign up} or {@code word:^ read}. */
+    String name(int feature, char[] chars) {
+        String last = item(lastItems[feature], chars);
+        return "word:"
+                + (firstItems[feature] == lastItems[feature] ? last : item(firstItems[feature], chars) + " " + last);
+    }
+
+    private String item(int item, char[] chars) {
+        if (item < 0 || item == itemCount) {
+            return item < 0 ? "^" : "$";
+        }
+        String text = Tokenizer.fold(new String(chars, starts[item], ends[item] - starts[item]));
+        if (text.length() == 1 && Character.isSurrogate(text.charAt(0))) {
+            return "\uFFFD"; // half of a symbol
+        }
+        // These marks would read as the edges.
+        return text.equals("^") || text.equals("$") ? "[" + text + "]" : text;
+    }
+}

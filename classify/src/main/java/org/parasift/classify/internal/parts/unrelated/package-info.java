@@ -1,0 +1,12 @@
+/**
+ * Scores pitches and paragraphs on another topic. Internal to Parasift, and may change in any release.
+ *
+ * <p>Start with {@link org.parasift.classify.internal.parts.unrelated.UnrelatedModel}. Its {@code ContentWeights} score what the
+ * {@code ParagraphWords} say. {@code StoryInputs} compares a paragraph with its article, and a {@code Regression} turns the
+ * resulting {@code Inputs} into the log-odds of spam. The {@code WordingModel} does the same for English
+ * {@code WordPairs}, with {@code StoryPitches} in place of {@code StoryInputs}.
+ */
+@NullMarked
+package org.parasift.classify.internal.parts.unrelated;
+
+import org.jspecify.annotations.NullMarked;

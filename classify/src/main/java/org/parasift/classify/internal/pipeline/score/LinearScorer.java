@@ -1,0 +1,61 @@
+package org.parasift.classify.internal.pipeline.score;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Reason;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.text.lines.Layout;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureNames;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Page;
+
+/** Scores paragraphs with a linear model over the features of a recipe. */
+public record LinearScorer(LinearWeights weights) implements Scorer {
+    @Override
+    public int outputs() {
+        return weights.outputs();
+    }
+
+    @Override
+    public Worker worker(FeatureExtractor extractor, PreparedText text) {
+        Page page = text.page();
+        boolean hasVectors = extractor.recipe().vectorTable().isPresent();
+        return new Worker() {
+            private final FeatureVector features = new FeatureVector();
+
+            @Override
+            public void reset(@Nullable Layout layout) {
+                // Nothing is cached between paragraphs.
+            }
+
+            @Override
+            public void score(int paragraph, double[] into) {
+                extractor.extract(page, paragraph, features);
+                weights.score(features, into);
+            }
+
+            @Override
+            public boolean knowsFeatures() {
+                return weights.knowsAny(features);
+            }
+
+            @Override
+            public boolean reliesOnVectors(int paragraph) {
+                if (!hasVectors) {
+                    return false;
+                }
+                extractor.bags(page, paragraph, features);
+                return features.size() > 0 && !weights.knowsAny(features);
+            }
+
+            @Override
+            public List<Reason> reasons(int paragraph, int output) {
+                FeatureNames names = new FeatureNames();
+                extractor.extract(page, paragraph, names);
+                extractor.extract(page, paragraph, features);
+                return weights.reasons(features, names, output);
+            }
+        };
+    }
+}

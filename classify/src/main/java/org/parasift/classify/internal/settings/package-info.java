@@ -1,8 +1,0 @@
-/**
- * The settings that a model stores. {@code PassSetting} lists the hand-set numbers of its passes, {@code PassSettings} holds
- * their values, and {@code DropLabelRequirement} says whether it may clean.
- */
-@NullMarked
-package org.parasift.classify.internal.settings;
-
-import org.jspecify.annotations.NullMarked;

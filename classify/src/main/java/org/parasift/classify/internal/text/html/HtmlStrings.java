@@ -1,0 +1,41 @@
+package org.parasift.classify.internal.text.html;
+
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.parasift.classify.WebPage;
+
+/** Reads a string that a program passes to a model as the readers read a table cell. Thread-safe. */
+public final class HtmlStrings {
+    private HtmlStrings() {}
+
+    /**
+     * Returns the visible text of HTML, and any other string as it is.
+     *
+     * @throws IllegalArgumentException if the string is HTML and {@code parasift-io} is absent
+     */
+    public static String text(String value) {
+        return HtmlCheck.isHtml(value) ? parser().text(value) : value;
+    }
+
+    /**
+     * Parses a string if it is a complete HTML document.
+     *
+     * @throws IllegalArgumentException if it is one and {@code parasift-io} is absent
+     */
+    public static Optional<WebPage> page(String value) {
+        return HtmlCheck.isPage(value) ? Optional.of(parser().page(value)) : Optional.empty();
+    }
+
+    private static HtmlParser parser() {
+        return Installed.PARSER.orElseThrow(() -> new IllegalArgumentException(
+                "the text is HTML, which only ArticleIO.fromHtml can read; add the dependency org.parasift:parasift-io."
+                        + " To treat the tags as words, pass ParagraphSplitter.split(id, text)."));
+    }
+
+    /** Defers the search until the first HTML. */
+    private static final class Installed {
+        static final Optional<HtmlParser> PARSER = ServiceLoader.load(
+                        HtmlParser.class, HtmlParser.class.getClassLoader())
+                .findFirst();
+    }
+}

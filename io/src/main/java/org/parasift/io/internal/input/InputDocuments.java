@@ -1,0 +1,330 @@
+package org.parasift.io.internal.input;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.columns.ColumnSelector;
+import org.parasift.io.internal.columns.ColumnsByValue;
+import org.parasift.io.internal.columns.TextCheck;
+import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.data.TableRow;
+import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.read.DocumentReader;
+import org.parasift.io.internal.read.DocumentReaders;
+import org.parasift.io.internal.read.ExportScan;
+import org.parasift.io.internal.read.FolderFiles;
+import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.read.ReadProgress;
+
+/**
+ * Iterates over the records of files, folders and standard input, in the order given. Folders are read recursively,
+ * sorted by path. Files are opened lazily, so the input may be larger than memory. A record or file that cannot be read
+ * is returned as a {@link InputDocument.Failed}, and reading continues. Columns are chosen by their names and values, and rows
+ * that name their article are joined, as on the command line; {@link #notices} explains the choice. Not thread-safe.
+ */
+public final class InputDocuments implements Iterator<InputDocument>, Closeable {
+    /** The file name that means standard input. */
+    public static final String STANDARD_INPUT = InputFiles.STANDARD_INPUT;
+
+    private final ReadProgress share;
+    private final Deque<FolderFiles.Entry> sources;
+    private final ReadSettings options;
+    private final Opener files;
+    private FolderFiles.Entry source = new FolderFiles.Entry("", "");
+    private @Nullable DocumentReader reader;
+    private @Nullable InputDocument ahead;
+    private String blank = "";
+    private long replaced;
+    private Optional<TableRow.Header> header = Optional.empty();
+    private final Notices notices;
+    private ColumnSelector columns;
+    private TextCheck texts = new TextCheck();
+    private boolean advisesJava;
+
+    /** Opens files that are not on the default file system. */
+    @FunctionalInterface
+    public interface Opener {
+        /**
+         * Opens a file.
+         *
+         * @param name the file name
+         * @return its bytes, without decompression
+         * @throws IOException if the file cannot be opened
+         */
+        InputStream open(String name) throws IOException;
+    }
+
+    private InputDocuments(
+            List<FolderFiles.Entry> sources,
+            ReadSettings options,
+            Opener files,
+            List<String> localNames,
+            Notices notices) {
+        this.columns = new ColumnsByValue(localNames, notices);
+        this.notices = notices;
+        this.share =
+                new ReadProgress(sources.stream().map(FolderFiles.Entry::name).toList());
+        this.sources = new ArrayDeque<>(sources);
+        this.options = options;
+        this.files = files;
+    }
+
+    /**
+     * Lists the inputs. No file is opened yet.
+     *
+     * @param names files, folders and {@value #STANDARD_INPUT}
+     * @param options column names, limits and format overrides
+     * @param standardInput the stream to read for {@value #STANDARD_INPUT}
+     * @return the records; the caller must close them
+     * @throws IOException if a folder cannot be listed
+     * @throws InvalidInputException if a folder contains no articles
+     */
+    public static InputDocuments open(List<String> names, ReadSettings options, InputStream standardInput)
+            throws IOException {
+        return list(names, options, name -> InputFiles.open(name, standardInput));
+    }
+
+    /**
+     * Lists local inputs, of which the command line may already have opened a pipe. Not public API.
+     *
+     * @param names files, folders and {@value #STANDARD_INPUT}
+     * @param options column names, limits and format overrides
+     * @param files opens each file
+     * @return the records; the caller must close them
+     * @throws IOException if a folder cannot be listed
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    public static InputDocuments list(List<String> names, ReadSettings options, Opener files) throws IOException {
+        List<FolderFiles.Entry> sources = new ArrayList<>();
+        Notices notices = new Notices();
+        for (String name : names) {
+            if (!name.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(name))) {
+                sources.addAll(FolderFiles.entries(name, options, notices));
+            } else {
+                sources.add(new FolderFiles.Entry(name, ""));
+            }
+        }
+        return new InputDocuments(sources, options, files, names, notices);
+    }
+
+    /**
+     * Reads files, or parts of files, through an opener.
+     *
+     * @param names the file names, which must all start with {@code above}
+     * @param above their common folder, ending with a slash, or an empty string
+     * @param options column names, limits and format overrides
+     * @param files opens each file
+     * @return the records; the caller must close them
+     */
+    public static InputDocuments of(List<String> names, String above, ReadSettings options, Opener files) {
+        List<FolderFiles.Entry> sources = names.stream()
+                .map(name -> new FolderFiles.Entry(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
+                .toList();
+        return new InputDocuments(sources, options, files, List.of(), new Notices());
+    }
+
+    /**
+     * Checks by its name whether a file may contain records.
+     *
+     * @param file the file name
+     * @return true if it has no suffix or the suffix of a supported format, including tables
+     */
+    public static boolean mayHoldRecords(String file) {
+        return Format.of(file).isPresent() || FolderFiles.hasNoSuffix(file);
+    }
+
+    /**
+     * Checks whether a file in a folder is skipped because of its name, as hidden files and {@code README} are.
+     *
+     * @param name the name of the file
+     * @return true if it is skipped
+     */
+    public static boolean isIgnored(String name) {
+        return FolderFiles.isIgnored(name);
+    }
+
+    /**
+     * Lets the command line choose the columns of each input. Not public API.
+     *
+     * @param selector is asked whenever an input is opened
+     * @return these records
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    public InputDocuments selectingColumns(ColumnSelector selector) {
+        columns = selector;
+        return this;
+    }
+
+    /** Makes failures name the Java methods that set the charset and the article, instead of the command's options. */
+    public InputDocuments withJavaAdvice() {
+        advisesJava = true;
+        return this;
+    }
+
+    private static String inJavaTerms(String reason) {
+        String charset = "name the charset, as in ReadOptions.DEFAULT.withEncoding(Charset.forName(\"windows-1252\"))";
+        return reason.replace(TextDecoder.ADVICE, charset)
+                .replaceAll("--article-column (?:'([^']*)'|\"\")", "ReadOptions.withArticle(\"$1\")");
+    }
+
+    /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
+    public boolean hasExportAhead() {
+        return ExportScan.anyAmong(sources, options);
+    }
+
+    @Override
+    public boolean hasNext() {
+        while (ahead == null && (reader != null || !sources.isEmpty())) {
+            ahead = advance();
+        }
+        return ahead != null;
+    }
+
+    @Override
+    public InputDocument next() {
+        if (!hasNext() || ahead == null) {
+            throw new NoSuchElementException("no more documents");
+        }
+        InputDocument next = ahead;
+        ahead = null;
+        if (next instanceof InputDocument.Failed failure && IoMessages.leavesRestUnread(failure.reason())) {
+            notices.leftRestUnread();
+        }
+        return advisesJava && next instanceof InputDocument.Failed failed
+                ? new InputDocument.Failed(failed.id(), inJavaTerms(failed.reason()), failed.source(), failed.rows())
+                : next;
+    }
+
+    /** Returns the next record, opening the next file if necessary, or null at the end of a file. */
+    private @Nullable InputDocument advance() {
+        try {
+            if (reader == null) {
+                source = sources.remove();
+                reader = openFile();
+            }
+            InputDocument next = reader.next();
+            if (next == null) {
+                finish();
+            } else {
+                texts.add(next);
+            }
+            return next instanceof InputDocument.Text text && !source.folder().isEmpty()
+                    ? new InputDocument.Text(
+                            text.id(), text.article(), text.origin().in(source.folder()))
+                    : next;
+        } catch (InvalidInputException | IOException e) {
+            return failed(e);
+        } catch (MalformedDataException e) {
+            return failed(InvalidInputException.in(InputFiles.shown(source.name()), e));
+        } catch (UncheckedIOException e) {
+            return failed(Objects.requireNonNull(e.getCause()));
+        }
+    }
+
+    private InputDocument failed(Exception cause) {
+        String reason = cause instanceof IOException e
+                ? IoMessages.of(InputFiles.shown(source.name()), e)
+                : String.valueOf(cause.getMessage());
+        try {
+            finish();
+        } catch (IOException e) {
+            // The file has already been reported as failed.
+        }
+        return new InputDocument.Failed(InputFiles.id(source.name()), reason);
+    }
+
+    private void finish() throws IOException {
+        DocumentReader done = reader;
+        reader = null;
+        if (done != null) {
+            replaced += done.replaced();
+            notices.addAll(done.notices);
+            // The later parts of a file say nothing about the whole column.
+            if (options.firstLine() == 1 && !columns.hasWarned(source.name())) {
+                texts.report(InputFiles.shown(source.name()), notices);
+            }
+            blank = done.blank();
+            header = done.header();
+            done.close();
+        }
+    }
+
+    private DocumentReader openFile() throws IOException {
+        String name = source.name();
+        InputStream raw = files.open(name);
+        try {
+            texts = new TextCheck();
+            ColumnSelector.Selection input = columns.select(name, share.counted(raw, name), options);
+            return DocumentReaders.open(input.bytes(), source, input.options(), blank, share.mayBlock(name));
+        } catch (IOException | RuntimeException e) {
+            raw.close();
+            throw e;
+        }
+    }
+
+    /** {@return the number of malformed byte sequences that were replaced with U+FFFD in all finished files} */
+    public long replaced() {
+        return replaced;
+    }
+
+    /** {@return the warnings for all finished files, including those about skipped records} */
+    public Notices notices() {
+        return notices;
+    }
+
+    /** {@return the text after the last record of the last finished JSON file or table, such as blank lines} */
+    public String blank() {
+        return blank;
+    }
+
+    /** {@return the header of the last finished file, even if it had no rows, or empty if it was not a table} */
+    public Optional<TableRow.Header> header() {
+        return header;
+    }
+
+    /**
+     * Sets an action that runs whenever a pipe has no input ready. Call this before reading. Readers then also stop
+     * looking ahead when a pipe has been idle for half a second.
+     *
+     * @param action runs on the reading thread, typically to flush output
+     */
+    public void onIdle(Runnable action) {
+        share.onIdle(action);
+    }
+
+    /** {@return whether the open input can be read without blocking, so that an {@linkplain #onIdle idle action} can stop early} */
+    public boolean isInputReady() {
+        return share.isReady();
+    }
+
+    /** {@return the fraction of all bytes read so far, or a negative number if the total is unknown} */
+    public double share() {
+        return share.share();
+    }
+
+    @Override
+    public void close() throws IOException {
+        sources.clear();
+        finish();
+    }
+}

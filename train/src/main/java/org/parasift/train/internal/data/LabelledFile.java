@@ -1,0 +1,100 @@
+package org.parasift.train.internal.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.parasift.io.internal.columns.ColumnRequest;
+import org.parasift.io.internal.columns.SharedChoice;
+import org.parasift.io.internal.columns.TableSource;
+import org.parasift.io.internal.document.ReadSettings;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusOptions;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.MultiLabelCorpus;
+
+/**
+ * A file or folder of labelled data, read as {@code parasift train} reads it without options. Reading throws {@link
+ * InputException} if the data is invalid, and names the candidates if the columns are unclear.
+ *
+ * @param columns the columns that were read, for the model's manifest
+ * @param notes what the command prints about the columns and the rows, including the corpus's own notices
+ */
+public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) {
+    private static final CorpusOptions DEFAULTS = new CorpusOptions(
+            CsvColumns.USUAL,
+            Optional.empty(),
+            false,
+            false,
+            Optional.empty(),
+            false,
+            ReadSettings.DEFAULT.largestRecord(),
+            HtmlText::ofValue);
+
+    /** Copies the notes. */
+    public LabelledFile {
+        notes = List.copyOf(notes);
+    }
+
+    /** Reads data that has at least two labels, and one per row. */
+    public static LabelledFile<Corpus> read(Path data) throws IOException {
+        LabelledFile<Corpus> read = isFile(data)
+                ? readFile(
+                        data,
+                        (in, name, options) ->
+                                CorpusReader.read(in, name, options).trainable())
+                : new LabelledFile<>(CorpusReader.read(data, DEFAULTS).trainable(), CsvColumns.USUAL, List.of());
+        return read.withNotesOn(read.corpus);
+    }
+
+    /** Reads texts with any number of labels each. */
+    public static LabelledFile<MultiLabelCorpus> readMultiLabel(Path data) throws IOException {
+        String separator = MultiLabelCorpus.SEPARATOR;
+        LabelledFile<MultiLabelCorpus> read = isFile(data)
+                ? readFile(data, (in, name, options) -> MultiLabelCorpus.read(in, name, options, separator))
+                : new LabelledFile<>(MultiLabelCorpus.read(data, DEFAULTS, separator), CsvColumns.USUAL, List.of());
+        return read.withNotesOn(read.corpus.texts());
+    }
+
+    private static boolean isFile(Path data) {
+        return Files.isRegularFile(data) && Files.isReadable(data);
+    }
+
+    private static <T> LabelledFile<T> readFile(Path data, LabelledReader.Parser<T> parser) throws IOException {
+        TableSource source = new TableSource(
+                data.toString(),
+                () -> Files.newInputStream(data),
+                DEFAULTS.encoding(),
+                DEFAULTS.json(),
+                DEFAULTS.largest());
+        SharedChoice choice = SharedChoice.of(
+                List.of(source), new ColumnRequest(TrainingColumns.byField(CsvColumns.USUAL), Set.of(), Map.of()));
+        CorpusOptions options = TrainingColumns.replace(DEFAULTS, choice.changes());
+        List<String> notes = new ArrayList<>(choice.notes());
+        LabelledReader reader = new LabelledReader(source, options, true, notes::add);
+        try {
+            T corpus = reader.read(parser);
+            return new LabelledFile<>(
+                    corpus, TrainingColumns.replace(options, reader.guessed()).columns(), notes);
+        } catch (InputException failure) {
+            throw reader.question()
+                    .map(guess ->
+                            new InputException(source.name(), 0, guess.finding(), guess.candidates()).causedBy(failure))
+                    .orElse(failure);
+        }
+    }
+
+    private LabelledFile<T> withNotesOn(Corpus texts) {
+        List<String> all = new ArrayList<>(notes);
+        all.addAll(texts.notices().lines());
+        texts.suggestionWarning().ifPresent(warning -> all.add(texts.name() + ": " + warning));
+        return new LabelledFile<>(corpus, columns, all);
+    }
+}

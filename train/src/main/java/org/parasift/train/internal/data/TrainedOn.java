@@ -1,0 +1,99 @@
+package org.parasift.train.internal.data;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.parasift.classify.Model;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.hash.Hashes;
+
+/** Detects the files and the standalone texts that a model was trained on, by the hashes in its manifest. */
+public final class TrainedOn {
+    /** The manifest key that holds the {@link #hashesOfTexts}. A fine-tuned model also has its base model's, with a prefix. */
+    public static final String TEXTS = "data.textHashes";
+
+    private static final String HASH = "data.sha256.";
+
+    /** With a million training texts, about one of 300 million other texts matches by chance. */
+    private static final int HASH_BYTES = 6;
+
+    private static final Base64.Encoder LINES = Base64.getMimeEncoder(120, new byte[] {'\n'});
+
+    private TrainedOn() {}
+
+    /** Returns the files of a corpus that a model was trained on; see {@link #files(Map, Corpus)}. */
+    public static List<String> files(Model model, Corpus corpus) {
+        return files(model.manifest(), corpus);
+    }
+
+    /** Returns the corpus files whose hashes are in a manifest, sorted, or all files if it has every one of the texts. */
+    public static List<String> files(Map<String, String> manifest, Corpus corpus) {
+        Set<String> known = manifest.entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(HASH))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.toSet());
+        List<String> texts = texts(manifest, corpus);
+        boolean hasAllTexts =
+                !texts.isEmpty() && texts.size() == corpus.articles().size();
+        return corpus.hashes().entrySet().stream()
+                .filter(file -> hasAllTexts || known.contains(file.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * Returns the IDs of the standalone texts that equal a training text, apart from case and whitespace. If that leaves no
+     * row to score, it returns all IDs.
+     */
+    public static List<String> texts(Map<String, String> manifest, Corpus corpus) {
+        long[] known = manifest.entrySet().stream()
+                .filter(entry -> entry.getKey().endsWith(TEXTS))
+                .flatMapToLong(entry -> parse(entry.getValue()))
+                .sorted()
+                .toArray();
+        if (known.length == 0 || !corpus.plain()) {
+            return List.of();
+        }
+        Predicate<Article> isKnown = text -> Arrays.binarySearch(known, hash(text)) >= 0;
+        boolean leavesNone = corpus.counted().stream().map(Example::article).allMatch(isKnown);
+        return corpus.articles().stream()
+                .filter(text -> leavesNone || isKnown.test(text))
+                .map(Article::id)
+                .toList();
+    }
+
+    /** Returns the manifest entry for a corpus of standalone texts: their sorted hashes in Base64. */
+    public static String hashesOfTexts(Corpus corpus) {
+        long[] hashes = corpus.counted().stream()
+                .mapToLong(row -> hash(row.article()))
+                .sorted()
+                .distinct()
+                .toArray();
+        ByteBuffer bytes = ByteBuffer.allocate(HASH_BYTES * hashes.length);
+        for (long hash : hashes) {
+            bytes.putShort((short) (hash >> Integer.SIZE)).putInt((int) hash);
+        }
+        return LINES.encodeToString(bytes.array());
+    }
+
+    private static LongStream parse(String entry) {
+        ByteBuffer bytes = ByteBuffer.wrap(Base64.getMimeDecoder().decode(entry));
+        return IntStream.range(0, bytes.limit() / HASH_BYTES)
+                .map(i -> i * HASH_BYTES)
+                .mapToLong(at -> (long) bytes.getShort(at) << Integer.SIZE
+                        | Integer.toUnsignedLong(bytes.getInt(at + Short.BYTES)));
+    }
+
+    private static long hash(Article text) {
+        return Hashes.ofText(text.text()) >> (Long.SIZE - Byte.SIZE * HASH_BYTES);
+    }
+}

@@ -1,0 +1,75 @@
+package org.parasift.train.internal.eval;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.metrics.Baselines;
+
+/** Formats scores and decisions as JSON, with a stable key order and six decimals. */
+public final class ScoresJson {
+    private ScoresJson() {}
+
+    /** Formats all metrics, without row counts. */
+    public static ObjectNode of(Scores of) {
+        ObjectNode json = new ObjectMapper().createObjectNode();
+        of.labels().forEach(json.putArray("labels")::add);
+        json.put("accuracy", round(of.accuracy()));
+        json.put("macroF1", round(of.macroF1()));
+        ObjectNode perLabel = json.putObject("perLabel");
+        of.perLabel()
+                .forEach((label, figures) -> perLabel.putObject(label)
+                        .put("precision", round(figures.precision()))
+                        .put("recall", round(figures.recall()))
+                        .put("f1", round(figures.f1()))
+                        .put("support", figures.support()));
+        ObjectNode perKind = json.putObject("perKind");
+        of.perKind()
+                .forEach((kind, figures) -> perKind.putObject(kind)
+                        .put("recall", round(figures.recall()))
+                        .put("support", figures.support()));
+        ObjectNode confusion = json.putObject("confusion");
+        of.confusion().forEach((truth, row) -> row.forEach(confusion.putObject(truth)::put));
+        json.put("averagePrecision", round(of.averagePrecision()));
+        json.put("brier", round(of.brier()));
+        json.put("ece", round(of.ece()));
+        if (of.labels().size() == 2 && of.labels().contains(Baselines.SPAM)) {
+            json.put("kept", round(of.kept()));
+            json.put("recallAtKept995", round(of.recallAtKept()));
+        }
+        ObjectNode intervals = json.putObject("interval95");
+        of.intervals().forEach((figure, interval) -> interval(intervals, figure, interval));
+        return json;
+    }
+
+    /** Formats the effect of the thresholds, with intervals. */
+    public static void add(ObjectNode json, DecisionPolicy policy, Decisions counts, Scores scores) {
+        json.put("review", policy.review()).put("drop", policy.drop());
+        add(json, counts);
+        json.put("f1", round(counts.f1())).put("reviewedShare", round(counts.reviewedShare()));
+        ObjectNode intervals = json.putObject("interval95");
+        interval(intervals, "f1", scores.intervals().get("f1 " + policy.dropLabel()));
+        interval(intervals, "kept", scores.intervals().get("kept"));
+    }
+
+    /** Formats the counts and fractions of rows by decision. */
+    static void add(ObjectNode json, Decisions counts) {
+        json.put("kept", round(counts.kept()));
+        json.put("recall", round(counts.recall())).put("precision", round(counts.precision()));
+        json.put("dropped", counts.dropped()).put("droppedSpam", counts.droppedSpam());
+        json.put("reviewed", counts.reviewed()).put("reviewedSpam", counts.reviewedSpam());
+        json.put("spam", counts.spam()).put("rest", counts.rest());
+    }
+
+    private static void interval(ObjectNode json, String name, Scores.@Nullable Interval interval) {
+        if (interval != null) {
+            json.putArray(name).add(round(interval.low())).add(round(interval.high()));
+        }
+    }
+
+    private static double round(double value) {
+        return Math.round(value * 1e6) / 1e6;
+    }
+}

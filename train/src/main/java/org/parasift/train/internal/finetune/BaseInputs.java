@@ -1,0 +1,122 @@
+package org.parasift.train.internal.finetune;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.FineTuningInputs;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Verdict;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureNames;
+import org.parasift.features.Page;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.fit.StrongestFeatures;
+
+/** Extracts the scores and features that a base model gives labelled articles. Thread-safe. */
+final class BaseInputs {
+
+    private static final int NAMED = 200;
+
+    private final Model base;
+    private final ParagraphClassifier classifier;
+    private final ParagraphClassifier anyTopic;
+    private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
+
+    private record Source(Article article, String site, Example.Metadata metadata) {}
+
+    /**
+     * The base model's inputs by paragraph, omitting unsupported languages, whether its topic filter drops the
+     * article, and the paragraphs that it then drops.
+     */
+    record Extracted(
+            Map<Integer, TrainingRow.Input> inputs, boolean rejected, Set<Integer> dropped, boolean isEnglish) {}
+
+    BaseInputs(Model base) {
+        this.base = base;
+        Model withoutTemplates = base.withTemplates(SiteTemplates.NONE); // they would hide the scores to correct
+        this.classifier = ParagraphClassifier.of(withoutTemplates);
+        this.anyTopic = ParagraphClassifier.of(withoutTemplates.anySubject());
+    }
+
+    /** Scores the article of some rows, once per instance. */
+    Extracted extract(List<Example> article) {
+        Example first = article.get(0);
+        Source source = new Source(first.article(), first.site(), first.metadata());
+        return cache.computeIfAbsent(source, absent -> extractUncached(first));
+    }
+
+    /** Scores the article of a row that will not be needed again. */
+    Extracted extractUncached(Example first) {
+        Map<Integer, TrainingRow.Input> inputs = new HashMap<>();
+        FineTuningInputs.extract(first.configure(anyTopic), first.article(), (paragraph, score, features, sparse) -> {
+            long[] keys =
+                    IntStream.range(0, features.size()).mapToLong(features::key).toArray();
+            float[] values = new float[sparse];
+            for (int i = 0; i < sparse; i++) {
+                values[i] = features.value(i);
+            }
+            inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
+        });
+        List<Verdict> verdicts =
+                base.judgesSubject() ? first.configure(classifier).classify(first.article()) : List.of();
+        List<Verdict> dropped = verdicts.stream()
+                .filter(verdict -> verdict.decision() == Decision.DROP)
+                .toList();
+        return new Extracted(
+                inputs,
+                dropped.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT),
+                dropped.stream().map(verdict -> verdict.paragraph().index()).collect(Collectors.toSet()),
+                !base.judgesSubject() || classifier.language(first.article()).equals("en"));
+    }
+
+    /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */
+    Map<Long, String> names(Model model, List<List<Example>> articles) {
+        List<Example> rows = articles.stream().flatMap(List::stream).toList();
+        LongPredicate nameable = StrongestFeatures.nameable(rows, row -> keys(rows.get(row)));
+        Set<Long> wanted = IntStream.range(0, model.size())
+                .filter(row -> nameable.test(model.key(row)))
+                .boxed()
+                .sorted(Comparator.comparingDouble(row -> -Math.abs(model.weight(row, 1))))
+                .limit(NAMED)
+                .map(model::key)
+                .collect(Collectors.toCollection(HashSet::new));
+        Map<Long, String> names = new TreeMap<>();
+        FeatureExtractor extractor = base.recipe().compile(base.knowledge());
+        Page page = new Page();
+        for (List<Example> article : articles) {
+            page.open(article.get(0).article(), extractor.tokenizer());
+            for (Example row : article) {
+                if (keys(row).anyMatch(wanted::contains)) {
+                    FeatureNames found = new FeatureNames();
+                    extractor.extract(page, row.paragraph(), found);
+                    found.byKey().forEach((key, name) -> {
+                        if (wanted.remove(key)) {
+                            names.put(key, name);
+                        }
+                    });
+                }
+            }
+        }
+        return names;
+    }
+
+    private LongStream keys(Example row) {
+        TrainingRow.Input input = extract(List.of(row)).inputs().get(row.paragraph());
+        return input == null ? LongStream.empty() : Arrays.stream(input.keys());
+    }
+}

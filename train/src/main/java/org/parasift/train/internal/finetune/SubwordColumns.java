@@ -1,0 +1,64 @@
+package org.parasift.train.internal.finetune;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
+import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
+import org.parasift.train.internal.fit.KeyNumbers;
+
+/** Maps the subwords of paragraphs and their vectors to the columns of a regression, and its weights back. */
+final class SubwordColumns {
+
+    /** A subword's value is this power of the length of its vector, so function words count little. */
+    private static final double LENGTH_EXPONENT = 0.75;
+
+    private final KeyNumbers numbers = new KeyNumbers();
+
+    /** The value of each subword, before the division by a paragraph's norm. */
+    private final SortedMap<Integer, Double> values = new TreeMap<>();
+
+    private final int first;
+    private final int dimensions;
+    private final double vectorScale;
+    private final double subwordScale;
+
+    /** Uses the columns from {@code first} on: one per dimension, and then one per subword. A larger scale regularizes less. */
+    SubwordColumns(int first, int dimensions, double vectorScale, double subwordScale) {
+        this.first = first;
+        this.dimensions = dimensions;
+        this.vectorScale = vectorScale;
+        this.subwordScale = subwordScale;
+    }
+
+    /** Adds the values of a paragraph to its row. */
+    void put(TuningFeatures features, SortedMap<Integer, Double> row) {
+        for (int d = 0; d < dimensions; d++) {
+            row.put(first + d, vectorScale * features.vectorSum()[d] / features.norm());
+        }
+        for (int i = 0; i < features.subwords().length; i++) {
+            double value = subwordScale * StrictMath.pow(features.lengths()[i], LENGTH_EXPONENT);
+            values.put(features.subwords()[i], value);
+            row.put(column(features.subwords()[i]), value / features.norm());
+        }
+    }
+
+    private int column(int subword) {
+        return first + dimensions + numbers.number(subword);
+    }
+
+    /** Returns the column after the last one in use. */
+    int end() {
+        return first + dimensions + numbers.size();
+    }
+
+    /** Converts the fitted weights of all columns. */
+    UnrelatedTuning tuning(double[] weights) {
+        float[] direction = new float[dimensions];
+        for (int d = 0; d < dimensions; d++) {
+            direction[d] = (float) (vectorScale * weights[first + d]);
+        }
+        SortedMap<Integer, Float> bySubword = new TreeMap<>();
+        values.forEach((subword, value) -> bySubword.put(subword, (float) (value * weights[column(subword)])));
+        return new UnrelatedTuning(bySubword, direction);
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * Fine-tunes a news model on labelled articles. Start with {@link org.parasift.train.internal.finetune.FineTuner}, which serves
+ * {@code train}, {@code adapt} and the labelling page. {@code CorrectionFit} learns the paragraph labels, {@code UnrelatedFit}
+ * those that remain, and {@code TopicFit} the topic; all use {@code LogisticRegression}, a wrapper around Tribuo's LibLinear trainer.
+ * {@code TableArticles} arranges single texts as articles for them, and {@code SingleTextFit} learns to score such texts.
+ */
+@NullMarked
+package org.parasift.train.internal.finetune;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package org.parasift.train.internal.fit;
+
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.parasift.train.fit.SolverModel;
+import org.parasift.train.fit.SolverTrainer;
+import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.solver.FeatureMatrix;
+import org.parasift.train.internal.solver.LinearFit;
+import org.parasift.train.internal.solver.SolverMatrix;
+import org.parasift.train.internal.tribuo.MatrixDataset;
+import org.parasift.train.internal.tribuo.Provenances;
+import org.tribuo.Model;
+import org.tribuo.classification.Label;
+
+/** Trains a linear model on a matrix through Tribuo's {@code Trainer.train}. */
+public final class LinearTrainer {
+    private LinearTrainer() {}
+
+    /** The weights of a trained model and the manifest entries that describe its training. */
+    record Trained(LinearFit fit, SortedMap<String, String> provenance) {}
+
+    public static LinearFit train(TrainerSpec spec, FeatureMatrix rows, long seed) {
+        return trained(spec, rows, seed).fit();
+    }
+
+    static Trained trained(TrainerSpec spec, FeatureMatrix rows, long seed) {
+        MatrixDataset dataset = new MatrixDataset(rows);
+        if (spec instanceof TrainerSpec.Configured configured) {
+            Model<Label> model = configured.config().train(dataset);
+            return new Trained(TribuoExport.linear(model, dataset, configured.config()), Provenances.of(model));
+        }
+        return solved(new SolverTrainer(spec, seed), dataset);
+    }
+
+    /** Returns a thread-safe function that trains on the features of some rows, with different labels in each call. */
+    static Function<FeatureMatrix, Trained> forLabellings(TrainerSpec spec, FeatureMatrix features, long seed) {
+        if (!(spec instanceof TrainerSpec.LibLinear)) {
+            return rows -> trained(spec, rows, seed);
+        }
+        SolverTrainer trainer = SolverTrainer.sharing(new SolverMatrix(features), spec, seed);
+        return rows -> solved(trainer, new MatrixDataset(rows));
+    }
+
+    private static Trained solved(SolverTrainer trainer, MatrixDataset dataset) {
+        SolverModel model = trainer.train(dataset);
+        return new Trained(model.fit(), Provenances.of(model));
+    }
+}

@@ -1,0 +1,114 @@
+package org.parasift.train.internal.fit;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongPredicate;
+import java.util.stream.StreamSupport;
+import org.parasift.classify.Link;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.fit.TrainerConfig;
+import org.parasift.train.internal.tribuo.FeatureAliases;
+import org.parasift.train.internal.tribuo.Provenances;
+import org.parasift.train.tribuo.CorpusDataSource;
+import org.tribuo.Dataset;
+import org.tribuo.Model;
+import org.tribuo.MutableDataset;
+import org.tribuo.VariableInfo;
+import org.tribuo.classification.Label;
+import org.tribuo.dataset.MinimumCardinalityDataset;
+
+/** A Tribuo model of any kind, trained on rows of a corpus. */
+public final class TribuoFit {
+    /** The time and memory of Tribuo's CART trainer grow with rows times features, even on sparse data. */
+    public static final int MAX_CART_FEATURES = 1000;
+
+    private final Corpus corpus;
+    private final FeatureRecipe recipe;
+    private final boolean pruned;
+    private final Model<Label> model;
+
+    /** Trains a model. */
+    public TribuoFit(TrainerConfig config, Corpus corpus, List<Example> rows, FeatureRecipe recipe) {
+        this.corpus = corpus;
+        this.recipe = recipe;
+        Dataset<Label> dataset = dataset(rows.stream().filter(Example::counts).toList());
+        this.pruned = config.usesCart() && dataset.getFeatureMap().size() > MAX_CART_FEATURES;
+        this.model = config.train(pruned ? mostFrequent(dataset) : dataset);
+    }
+
+    private Dataset<Label> dataset(List<Example> rows) {
+        CorpusDataSource source = new CorpusDataSource(corpus, rows, recipe);
+        List<org.tribuo.Example<Label>> examples = new ArrayList<>();
+        source.forEach(examples::add);
+        LongPredicate nameable = StrongestFeatures.nameable(rows, row -> FeatureAliases.keys(examples.get(row)));
+        examples.replaceAll(example -> FeatureAliases.forTraining(example, nameable));
+        return new MutableDataset<>(examples, source.getProvenance(), source.getOutputFactory());
+    }
+
+    private static Dataset<Label> mostFrequent(Dataset<Label> dataset) {
+        int[] counts = StreamSupport.stream(dataset.getFeatureMap().spliterator(), false)
+                .mapToInt(VariableInfo::getCount)
+                .sorted()
+                .toArray();
+        int minimum = counts[counts.length - 1 - MAX_CART_FEATURES] + 1;
+        return new MinimumCardinalityDataset<>(dataset, Math.min(minimum, dataset.size()));
+    }
+
+    public Model<Label> model() {
+        return model;
+    }
+
+    /** Returns whether rare features were removed before training. */
+    public boolean isPruned() {
+        return pruned;
+    }
+
+    /** Classifies labelled rows. A label that was absent from the training rows gets probability 0. */
+    public List<Prediction> predict(List<String> labels, List<Example> rows) {
+        List<Prediction> predictions = new ArrayList<>();
+        List<org.tribuo.Example<Label>> examples = new ArrayList<>();
+        new CorpusDataSource(corpus, rows, recipe)
+                .forEach(example -> examples.add(FeatureAliases.forPrediction(example)));
+        for (var predicted : model.predict(examples)) {
+            Map<String, Label> scores = predicted.getOutputScores();
+            String best = predicted.getOutput().getLabel();
+            double absent = model.generatesProbabilities() ? 0 : Double.NEGATIVE_INFINITY;
+            double[] values = labels.stream()
+                    .map(scores::get)
+                    .mapToDouble(label -> label == null ? absent : label.getScore())
+                    .toArray();
+            if (scores.isEmpty() || Arrays.stream(values).anyMatch(Double::isNaN)) {
+                Arrays.setAll(values, l -> labels.get(l).equals(best) ? 1 : 0);
+            } else if (!model.generatesProbabilities()) {
+                Link.SOFTMAX.apply(values);
+            }
+            predictions.add(new Prediction(
+                    rows.get(predictions.size()),
+                    best,
+                    Arrays.stream(values).boxed().toList()));
+        }
+        return predictions;
+    }
+
+    /** Returns whether the model's scores are probabilities, not margins or votes. */
+    public boolean hasProbabilities() {
+        return model.generatesProbabilities();
+    }
+
+    /** Returns manifest entries that describe the training. */
+    public Map<String, String> provenance() {
+        return Provenances.of(model);
+    }
+
+    /** Writes the model in Tribuo's protobuf format. */
+    public void write(OutputStream out) throws IOException {
+        model.serializeToStream(out);
+    }
+}

@@ -1,0 +1,135 @@
+package org.parasift.train.internal.report;
+
+import java.util.Optional;
+import org.parasift.classify.Basis;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Verdict;
+import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.text.Paragraph;
+
+/**
+ * Counts and words what a cleaning run did, for both the end of the command and the top of its report. Not thread-safe.
+ *
+ * <p>Numbers are formatted without {@link java.util.Formatter}, which a short run would otherwise have to load.
+ */
+public final class CleaningSummary {
+    private final Counts all = new Counts();
+    private final Counts kept = new Counts();
+    private long dropped;
+    private long emptied;
+    private long blank;
+    private long doubtfulParagraphs;
+    private long doubtfulSegments;
+
+    private static final class Counts {
+        long articles;
+        long paragraphs;
+        long chars;
+        long removedParagraphs;
+        long removedSegments;
+        long removedChars;
+
+        void add(CleanedArticle article) {
+            articles++;
+            paragraphs += article.verdicts().size();
+            chars += article.original().text().length();
+            removedParagraphs += article.removedCount();
+            removedSegments += article.removedSegmentCount();
+            removedChars += article.removedCharCount();
+        }
+
+        String removed() {
+            return NumberFormats.grouped(removedParagraphs) + " of " + NumberFormats.count(paragraphs, "paragraph")
+                    + (removedSegments == 0 ? "" : " and " + NumberFormats.count(removedSegments, "segment"))
+                    + " (" + NumberFormats.percentOf(removedChars, chars) + " of the text)";
+        }
+    }
+
+    /** Counts an article. It is kept only if some of its text remains. */
+    public void add(CleanedArticle article) {
+        all.add(article);
+        if (hasTextLeft(article)) {
+            kept.add(article);
+            countDoubts(article);
+        } else if (isBlank(article)) {
+            blank++;
+        } else if (article.isDroppedByTopicFilter()) {
+            dropped++;
+        } else {
+            emptied++;
+        }
+    }
+
+    /** Returns whether any text of an article is written. */
+    public static boolean hasTextLeft(CleanedArticle article) {
+        boolean hasParagraph = article.removedCount() < article.verdicts().size() && !isBlank(article);
+        return hasParagraph || !article.textWithKeptFields().isBlank();
+    }
+
+    /** Returns whether an article had no text before cleaning, like an empty row of a table. */
+    public static boolean isBlank(CleanedArticle article) {
+        return article.original().text().isBlank();
+    }
+
+    private void countDoubts(CleanedArticle article) {
+        for (Verdict segment : article.segments()) {
+            if (!isDoubtful(segment)) {
+                continue;
+            }
+            Paragraph range = segment.paragraph();
+            Paragraph line = article.verdicts().get(range.index()).paragraph();
+            if (range.length() == line.length()) {
+                doubtfulParagraphs++;
+            } else {
+                doubtfulSegments++;
+            }
+        }
+    }
+
+    /** Returns whether text is kept for review because of its own score, not its article's topic, language or charset. */
+    public static boolean isDoubtful(Verdict verdict) {
+        return verdict.decision() == Decision.REVIEW
+                && verdict.basis() != Basis.SUBJECT
+                && !verdict.basis().isUnreadable();
+    }
+
+    public boolean isEmpty() {
+        return all.articles == 0;
+    }
+
+    /** Returns the number of articles that were dropped as off-topic. */
+    public long dropped() {
+        return dropped;
+    }
+
+    /** Describes the articles: {@code 3 articles: kept 2, dropped 1 as off-topic}, and any others without text. */
+    public String read() {
+        return NumberFormats.count(all.articles, "article") + ": kept " + NumberFormats.grouped(kept.articles)
+                + ", dropped " + NumberFormats.grouped(dropped)
+                + " as off-topic"
+                + (emptied == 0 ? "" : ", emptied " + NumberFormats.grouped(emptied) + " as boilerplate")
+                + (blank == 0 ? "" : ", " + NumberFormats.grouped(blank) + " had no text");
+    }
+
+    /** Describes all removed text, including that of dropped articles: {@code 6 of 12 paragraphs (39.5% of the text)}. */
+    public String removed() {
+        return all.removed();
+    }
+
+    /** Describes the text removed from the kept articles; empty if none was kept, or no other had text. */
+    public Optional<String> removedFromKept() {
+        return kept.articles == 0 || dropped + emptied == 0 ? Optional.empty() : Optional.of(kept.removed());
+    }
+
+    /** Describes the doubtful text, if there is any: {@code kept 3 paragraphs that may be spam}. */
+    public Optional<String> doubtful() {
+        if (doubtfulParagraphs + doubtfulSegments == 0) {
+            return Optional.empty();
+        }
+        String paragraphs = doubtfulParagraphs == 0 ? "" : NumberFormats.count(doubtfulParagraphs, "paragraph");
+        String segments = doubtfulSegments == 0 ? "" : NumberFormats.count(doubtfulSegments, "segment");
+        String and = paragraphs.isEmpty() || segments.isEmpty() ? "" : " and ";
+        return Optional.of("kept " + paragraphs + and + segments + " that may be spam");
+    }
+}

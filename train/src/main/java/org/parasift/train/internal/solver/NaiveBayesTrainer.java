@@ -1,0 +1,63 @@
+package org.parasift.train.internal.solver;
+
+import org.parasift.classify.Link;
+import org.parasift.train.fit.TrainerSpec;
+
+/**
+ * Trains multinomial naive Bayes with uniform priors, as Tribuo does. A feature's weight is the logarithm of its smoothed frequency
+ * in a label's rows. Features that a label lacks are smoothed with a different divisor, the sum of the absolute logarithms.
+ */
+public final class NaiveBayesTrainer {
+    private NaiveBayesTrainer() {}
+
+    public static LinearFit train(TrainerSpec.NaiveBayes spec, FeatureMatrix rows) {
+        int labels = rows.labels().size();
+        double[] weights = new double[Math.multiplyExact(rows.columns(), labels)];
+        for (int r = 0; r < rows.size(); r++) {
+            for (int i = rows.start()[r]; i < rows.start()[r + 1]; i++) {
+                weights[rows.column()[i] * labels + rows.label()[r]] += rows.value()[i];
+            }
+        }
+        for (int l = 0; l < labels; l++) {
+            toLogarithms(weights, l, labels, spec.alpha());
+        }
+        return centred(weights, labels);
+    }
+
+    /** Subtracts the mean of each column in place. No probability changes, and single precision then suffices. */
+    public static LinearFit centred(double[] weights, int labels) {
+        for (int at = 0; at < weights.length; at += labels) {
+            double mean = 0;
+            for (int l = 0; l < labels; l++) {
+                mean += weights[at + l] / labels;
+            }
+            for (int l = 0; l < labels; l++) {
+                weights[at + l] -= mean;
+            }
+        }
+        int columns = weights.length / labels;
+        return new LinearFit(
+                Link.SOFTMAX, labels, columns, (c, label) -> c < columns ? weights[c * labels + label] : 0);
+    }
+
+    /** Replaces one label's sums, stored at every {@code step}-th index, with log frequencies. */
+    private static void toLogarithms(double[] weights, int from, int step, double alpha) {
+        int columns = weights.length / step;
+        double smoothing = columns * alpha;
+        double sum = 0;
+        for (int i = from; i < weights.length; i += step) {
+            sum += weights[i];
+        }
+        double logarithms = 0;
+        for (int i = from; i < weights.length; i += step) {
+            if (weights[i] > 0) {
+                weights[i] = Math.log((weights[i] + alpha) / (sum + smoothing));
+                logarithms += Math.abs(weights[i]);
+            }
+        }
+        double unseen = Math.log(alpha / (logarithms + smoothing));
+        for (int i = from; i < weights.length; i += step) {
+            weights[i] = weights[i] == 0 ? unseen : weights[i];
+        }
+    }
+}

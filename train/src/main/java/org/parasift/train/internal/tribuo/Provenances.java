@@ -1,0 +1,62 @@
+package org.parasift.train.internal.tribuo;
+
+import com.oracle.labs.mlrg.olcut.provenance.ConfiguredObjectProvenance;
+import com.oracle.labs.mlrg.olcut.provenance.ListProvenance;
+import com.oracle.labs.mlrg.olcut.provenance.MapProvenance;
+import com.oracle.labs.mlrg.olcut.provenance.PrimitiveProvenance;
+import com.oracle.labs.mlrg.olcut.provenance.Provenance;
+import com.oracle.labs.mlrg.olcut.provenance.primitives.FileProvenance;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.tribuo.Model;
+import org.tribuo.Trainer;
+import org.tribuo.provenance.DatasetProvenance;
+import org.tribuo.provenance.ModelProvenance;
+
+/** Converts the provenance that Tribuo records for a trained model to manifest entries. */
+public final class Provenances {
+    private Provenances() {}
+
+    /**
+     * Returns a new map with the Tribuo version, the model class, the size of the data set, and the trainer's class and
+     * settings, under keys such as {@code provenance.trainer.optimiser.epsilon}. Training time, platform and
+     * directories are omitted, so the entries are the same on every machine.
+     */
+    public static SortedMap<String, String> of(Model<?> model) {
+        ModelProvenance provenance = model.getProvenance();
+        DatasetProvenance dataset = provenance.getDatasetProvenance();
+        SortedMap<String, String> entries = new TreeMap<>();
+        entries.put("version.tribuo", provenance.getTribuoVersion());
+        entries.put("provenance.model", provenance.getClassName());
+        entries.put("provenance.dataset.examples", Integer.toString(dataset.getNumExamples()));
+        entries.put("provenance.dataset.features", Integer.toString(dataset.getNumFeatures()));
+        entries.put("provenance.dataset.outputs", Integer.toString(dataset.getNumOutputs()));
+        flatten("provenance.trainer", provenance.getTrainerProvenance(), entries);
+        return entries;
+    }
+
+    /** Returns the settings of a trainer by name; nested ones have dotted names. */
+    public static Map<String, String> settings(Trainer<?> trainer) {
+        Map<String, String> settings = new TreeMap<>();
+        trainer.getProvenance().getConfiguredParameters().forEach((name, value) -> flatten(name, value, settings));
+        return settings;
+    }
+
+    private static void flatten(String key, Provenance provenance, Map<String, String> into) {
+        if (provenance instanceof ConfiguredObjectProvenance object) {
+            into.put(key, object.getClassName());
+            object.getConfiguredParameters().forEach((name, value) -> flatten(key + "." + name, value, into));
+        } else if (provenance instanceof MapProvenance<?> map) {
+            map.getMap().forEach((name, value) -> flatten(key + "." + name, value, into));
+        } else if (provenance instanceof ListProvenance<?> list) {
+            for (int i = 0; i < list.getList().size(); i++) {
+                flatten(key + "." + i, list.getList().get(i), into);
+            }
+        } else if (provenance instanceof FileProvenance file) {
+            into.put(key, file.getValue().getName());
+        } else if (provenance instanceof PrimitiveProvenance<?> primitive) {
+            into.put(key, String.valueOf(primitive.getValue()));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package org.parasift.train.internal.fit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Weighting;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.TrainerSpec;
+
+class ExtractedRowsTest {
+    /** A part of six labels that has five, in another order than all rows. */
+    @ParameterizedTest
+    @ValueSource(strings = {"logistic", "liblinear", "liblinear(loss=svm)", "naive-bayes"})
+    @Tag("slow")
+    void partsGiveTheModelThatTheirRowsGiveAlone(String trainer) throws IOException {
+        TrainerSpec spec = TrainerSpec.parse(trainer);
+        List<Example> all = FitterTest.rows(120, 6);
+        List<Example> part = new ArrayList<>(all.subList(60, 120));
+        part.addAll(all.subList(0, 30));
+        part.removeIf(row -> row.label().equals("label2"));
+        for (FeatureRecipe recipe : List.of(
+                FeatureRecipe.texts(),
+                FeatureRecipe.texts().with(Weighting.TFIDF),
+                FeatureRecipe.articles().with(Weighting.TFIDF))) {
+            ExtractedRows rows = new ExtractedRows(all, recipe);
+            assertThat(bytes(rows.fit(part, spec, 1))).isEqualTo(bytes(Fitter.fit(part, recipe, spec, 1)));
+            assertThat(bytes(rows.fit(spec, 1))).isEqualTo(bytes(Fitter.fit(all, recipe, spec, 1)));
+        }
+    }
+
+    @Test
+    void namesAreThoseThatAllRowsGive() {
+        List<Example> all = FitterTest.rows(200, 3);
+        ExtractedRows rows = new ExtractedRows(all, FeatureRecipe.texts());
+        Model model = rows.fit(TrainerSpec.USUAL, 1);
+        assertThat(rows.names(model)).hasSizeGreaterThan(100).isEqualTo(StrongestFeaturesTest.names(model, all));
+    }
+
+    private static byte[] bytes(Model model) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ModelFile.write(model, out);
+        return out.toByteArray();
+    }
+}
