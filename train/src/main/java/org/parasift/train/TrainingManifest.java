@@ -15,7 +15,7 @@ import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.fit.Fitter;
-import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.text.Sketches;
 
 /** Describes how a model was trained: data, settings, versions and scores. It contains no times, paths or machine details. */
 final class TrainingManifest {

@@ -29,9 +29,9 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.hash.Clusters;
 import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.text.Clusters;
 
 /**
  * The real labelled English lines that train the built-in model, for training a baseline. Synthetic texts and web pages

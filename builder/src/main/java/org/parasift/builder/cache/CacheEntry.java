@@ -17,7 +17,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /**
  * The cache file for one stage and one set of inputs. It is a ZIP archive named after the hash of the inputs, with the

@@ -13,7 +13,7 @@ import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 import org.parasift.features.Weighting;
 import org.parasift.token.Tailoring;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /** Stores the results of stages that are only parts of a model. Each is put into an otherwise empty model. */
 public final class StageCodecs {

@@ -14,7 +14,7 @@ import org.parasift.builder.examples.NewsExamples;
 import org.parasift.builder.examples.SourceTexts;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.hash.Clusters;
+import org.parasift.train.internal.text.Clusters;
 
 /**
  * The training data of a news model.

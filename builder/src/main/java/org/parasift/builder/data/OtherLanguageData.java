@@ -18,10 +18,10 @@ import org.parasift.builder.examples.NewsExamples;
 import org.parasift.builder.examples.NewsExamples.Source;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.markup.LabelledPage;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.text.Hashes;
 
 /** Reads the training texts in languages other than English. None is from a site that results are reported on. */
 public final class OtherLanguageData {

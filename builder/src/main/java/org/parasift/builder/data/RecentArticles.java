@@ -21,8 +21,8 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.internal.hash.Clusters;
 import org.parasift.train.internal.markup.JsonLines;
+import org.parasift.train.internal.text.Clusters;
 
 /**
  * The labelled articles of {@value #FILE}, as various scrapers saved them. The training rows never include a site of

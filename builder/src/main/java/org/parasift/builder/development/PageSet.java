@@ -15,8 +15,8 @@ import org.parasift.builder.measures.PageScore;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.markup.HtmlText;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.markup.LabelledPage;
+import org.parasift.train.internal.text.Hashes;
 
 /** Web pages with their article text, which measure extraction from HTML with the topic filter off. */
 record PageSet(String title, String file) implements DevelopmentSet {

@@ -14,7 +14,7 @@ import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableReader;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /** Reads a small table without texts into memory. A malformed row is an error. */
 final class CsvTable {

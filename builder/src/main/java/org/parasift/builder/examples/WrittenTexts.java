@@ -11,7 +11,7 @@ import java.util.Map;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /**
  * Model-written paragraphs of kinds that are rare in the labelled data. Each kind is a file with one paragraph per line, which

@@ -20,9 +20,9 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.text.Hashes;
 
 /** The training samples of the language identifier, each about a sentence long. */
 public final class LanguageIdData {

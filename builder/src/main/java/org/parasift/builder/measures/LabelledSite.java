@@ -16,8 +16,8 @@ import org.parasift.classify.internal.text.site.SiteNames;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.markup.JsonLines;
+import org.parasift.train.internal.text.Hashes;
 
 /** The labels of one site, and a random sample of its articles that includes the labelled ones, in file order. */
 public record LabelledSite(String name, List<SiteArticle> articles, List<Label> labels) {

@@ -8,7 +8,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.fit.Fitter;
-import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.text.Sketches;
 
 /** Writes down what a news model was trained on. */
 final class NewsManifest {

@@ -35,9 +35,9 @@ import org.parasift.builder.segments.SegmentData;
 import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.text.Hashes;
 
 /** Selects the texts that train the segmenter. None is from a site of the blind test set. */
 final class SegmentDataReader {

@@ -35,7 +35,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.train.eval.Evaluation;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /** Runs {@code compare --development} on synthetic data, with two linear models whose errors are known. */
 @Tag("slow")

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /** A release must have been trained with its settings and labels. Between releases, they may be ahead of the model. */
 @EnabledIfSystemProperty(

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 class TrainingFilesTest {
     private static final Path PROJECT_LABELS = Path.of(System.getProperty("parasift.root", ".."), "builder", "labels");

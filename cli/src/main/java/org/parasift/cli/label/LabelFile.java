@@ -30,7 +30,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /**
  * The label file that {@code train}, {@code adapt} and {@code evaluate} read. It has one row for every paragraph of

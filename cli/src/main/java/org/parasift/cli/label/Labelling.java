@@ -16,7 +16,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.text.Sketches;
 
 /**
  * The articles being labelled and their labels. Every change is saved to the {@link LabelFile} before the method

@@ -23,7 +23,7 @@ import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /** Reads a folder with one subfolder per label and one text per file, the layout of scikit-learn's {@code load_files}. */
 final class ClassFolders {

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.text.Article;
+import org.parasift.train.internal.text.SeveralLabels;
 
 /**
  * A set of labelled articles or standalone texts.

@@ -29,7 +29,7 @@ import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /**
  * Reads labelled data from a table, JSON, a fastText file, a Label Studio export or a folder. Files may be compressed.

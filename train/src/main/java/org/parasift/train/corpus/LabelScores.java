@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.internal.text.SeveralLabels;
 
 /**
  * A label cell that is a dictionary with a score from 0 to 1 for each label.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.parasift.train.internal.text.SeveralLabels;
 
 /**
  * Merges labels that differ only in case, spaces, hyphens, underscores or a final full stop, such as {@code On topic} and {@code

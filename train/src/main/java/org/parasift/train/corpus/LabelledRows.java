@@ -31,6 +31,7 @@ import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.internal.text.SeveralLabels;
 
 /**
  * Reads and validates the labelled rows of a file. Rows without a text or label are skipped and reported, or rejected

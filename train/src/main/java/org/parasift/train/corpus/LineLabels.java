@@ -9,6 +9,7 @@ import java.util.Set;
 import org.parasift.io.internal.data.DataRecord;
 import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.train.internal.text.SeveralLabels;
 
 /**
  * A record whose list of labels may have one for each line of its text, as in {@code {"text": ["A", "B", "C"], "labels":

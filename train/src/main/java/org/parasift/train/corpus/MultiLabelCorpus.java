@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.text.Article;
+import org.parasift.train.internal.text.SeveralLabels;
 
 /**
  * Standalone texts with any number of labels each. A label cell is a list, such as {@code ["grain", "trade"]}, labels

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.text.Article;
-import org.parasift.train.internal.hash.Clusters;
-import org.parasift.train.internal.hash.Shingles;
+import org.parasift.train.internal.text.Clusters;
+import org.parasift.train.internal.text.Shingles;
 
 /**
  * Cross-validation folds. An article and its near-duplicates always share a fold, so a model is never tested on text

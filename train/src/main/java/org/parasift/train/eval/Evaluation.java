@@ -24,8 +24,8 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.ScoresJson;
-import org.parasift.train.internal.hash.Sketches;
 import org.parasift.train.internal.metrics.Baselines;
+import org.parasift.train.internal.text.Sketches;
 
 /**
  * The scores of a classifier and of the baselines on the same labelled rows.

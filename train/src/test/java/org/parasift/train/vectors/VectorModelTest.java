@@ -22,7 +22,7 @@ import org.parasift.features.Page;
 import org.parasift.features.VectorTable;
 import org.parasift.features.Weighting;
 import org.parasift.token.Tokenizer;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 class VectorModelTest {
     /** Stored models name these tables. A different table needs a new name, and these must still be shipped. */

@@ -28,9 +28,9 @@ import org.parasift.classify.FixedRule;
 import org.parasift.classify.MarkupModel;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.JsonWriter;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.markup.LabelledPage;
 import org.parasift.train.internal.markup.MarkupTraining;
+import org.parasift.train.internal.text.Hashes;
 
 /** Cross-validates the markup model by site and scores it next to the stored output of other extractors. */
 public final class HtmlRun {

@@ -25,7 +25,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.internal.hash.Clusters;
+import org.parasift.train.internal.text.Clusters;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
 

@@ -17,8 +17,8 @@ import org.apache.commons.csv.CSVRecord;
 import org.parasift.builder.segments.LabelledLines.Label;
 import org.parasift.builder.segments.Scrape;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.markup.JsonLines;
+import org.parasift.train.internal.text.Hashes;
 
 /** Reads articles that their collectors flattened. A label file gives the offsets of their boilerplate. */
 final class CollectedArticles {

@@ -15,7 +15,7 @@ import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.train.eval.Evaluation;
-import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.text.Sketches;
 
 /**
  * Orders articles so that a model learns the most from few labels. Articles come first if they contain many uncertain

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.internal.hash.Clusters;
+import org.parasift.train.internal.text.Clusters;
 
 /**
  * The groups of rows that confidence bounds and tests treat as independent: sites if the data names at least two,

@@ -14,7 +14,7 @@ import org.parasift.classify.Model;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /** Detects the files and the standalone texts that a model was trained on, by the hashes in its manifest. */
 public final class TrainedOn {

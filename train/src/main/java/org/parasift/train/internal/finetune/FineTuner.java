@@ -21,7 +21,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.finetune.BaseInputs.Extracted;
 import org.parasift.train.internal.fit.Fitter;
-import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.text.Sketches;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.OldTreeModels;
 import org.parasift.train.internal.tuning.TopicSetting;

@@ -9,7 +9,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /**
  * Finds the features that a model may name. The names of rarer ones would quote the training data: a sentence can be put

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.ObjLongConsumer;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.internal.hash.Hashes;
+import org.parasift.train.internal.text.Hashes;
 
 /** Reads the JSONL files of the built-in models' trainers, which may be compressed. Blank lines are skipped. */
 public final class JsonLines {

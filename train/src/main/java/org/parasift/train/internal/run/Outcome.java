@@ -18,8 +18,8 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.fit.TribuoFit;
-import org.parasift.train.internal.hash.Sketches;
 import org.parasift.train.internal.result.TrainingOutput;
+import org.parasift.train.internal.text.Sketches;
 
 /** A trained model with its scores. Nothing is written until {@link #save}. */
 public sealed interface Outcome {

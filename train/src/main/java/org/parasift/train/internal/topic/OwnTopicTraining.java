@@ -26,9 +26,9 @@ import org.parasift.train.internal.eval.CrossValidator;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.fit.TooFewRowsException;
-import org.parasift.train.internal.hash.Hashes;
 import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.text.Hashes;
 
 /**
  * Replaces the topic of a news model with a user's own; this is {@code parasift train-topic}. It removes the boilerplate of the

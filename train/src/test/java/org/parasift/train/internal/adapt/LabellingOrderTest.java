@@ -16,7 +16,7 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.eval.Evaluation;
-import org.parasift.train.internal.hash.Sketches;
+import org.parasift.train.internal.text.Sketches;
 
 class LabellingOrderTest {
     private static final String STORY =

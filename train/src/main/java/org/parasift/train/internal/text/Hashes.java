@@ -1,4 +1,4 @@
-package org.parasift.train.internal.hash;
+package org.parasift.train.internal.text;
 
 import java.io.InputStream;
 import java.security.DigestInputStream;

@@ -1,4 +1,4 @@
-package org.parasift.train.corpus;
+package org.parasift.train.internal.text;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,7 +22,7 @@ import org.parasift.text.ParagraphSplitter;
  * Detects and splits cells that hold several labels. Lists such as {@code ['a', 'b']} always do. A cell with a separator does only if
  * the other labels say so, because {@code Sci/Tech}, {@code food, drink} and {@code FOOD#PRICE} are single labels.
  */
-final class SeveralLabels {
+public final class SeveralLabels {
     private static final String QUOTED = "u?'([^']*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"";
 
     /** The group of {@link #QUOTED} that matches a string in double quotes. */
@@ -58,7 +58,7 @@ final class SeveralLabels {
     private SeveralLabels() {}
 
     /** Returns the label of a list with one element, an empty string for an empty list, and any other cell unchanged. */
-    static String unwrap(String cell) {
+    public static String unwrap(String cell) {
         return elements(cell)
                 .filter(labels -> labels.size() < 2)
                 .map(labels -> String.join("", labels))
@@ -66,7 +66,7 @@ final class SeveralLabels {
     }
 
     /** Returns a test for whether a label combines several, judging by all distinct labels. */
-    static Predicate<String> among(Iterable<String> all) {
+    public static Predicate<String> among(Iterable<String> all) {
         Set<String> whole = new HashSet<>();
         Map<String, Integer> labelsWith = new HashMap<>();
         for (String label : all) {
@@ -89,7 +89,7 @@ final class SeveralLabels {
      * Returns the distinct labels of a cell in multi-label data. A list gives its elements as they are, and any other
      * cell is split at the separator.
      */
-    static Set<String> split(String cell, String separator) {
+    public static Set<String> split(String cell, String separator) {
         Stream<String> labels = labelsOf(cell, separator);
         return labels.map(ParagraphSplitter::trim)
                 .filter(label -> !label.isEmpty())
@@ -118,12 +118,12 @@ final class SeveralLabels {
     }
 
     /** Returns whether a cell is a list of objects, lists or tuples, whose elements are not labels. */
-    static boolean isNested(String cell) {
+    public static boolean isNested(String cell) {
         return NESTED.matcher(cell).lookingAt();
     }
 
     /** Returns the number of flags in a cell such as {@code [0, 1, 1]}, or 0 for any other cell. */
-    static int countFlags(String cell) {
+    public static int countFlags(String cell) {
         List<String> values = listContents(cell).stream()
                 .flatMap(contents -> Stream.of(contents.strip().split("[\\s,]++", -1)))
                 .toList();
@@ -136,12 +136,12 @@ final class SeveralLabels {
     }
 
     /** Returns whether a cell is written as a list. */
-    static boolean isList(String cell) {
+    public static boolean isList(String cell) {
         return listContents(cell).isPresent();
     }
 
     /** Returns whether a cell is Label Studio's object around a list of labels. */
-    static boolean isChoices(String cell) {
+    public static boolean isChoices(String cell) {
         return CHOICE_LIST.matcher(cell).matches();
     }
 
@@ -156,7 +156,7 @@ final class SeveralLabels {
     }
 
     /** Returns the elements of a list in order, with their repetitions. */
-    static Optional<List<String>> sequence(String cell) {
+    public static Optional<List<String>> sequence(String cell) {
         return listContents(cell).map(contents -> {
             List<String> elements = new ArrayList<>();
             for (Matcher element = ELEMENT.matcher(contents); element.find(); ) {

@@ -1,4 +1,4 @@
-package org.parasift.train.corpus;
+package org.parasift.train.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
