@@ -52,7 +52,7 @@ public final class MarkdownText {
         if (isPlain(line)) {
             return line;
         }
-        String plain = WhiteSpace.trim(withoutMarks(line, heading(line)));
+        String plain = ParagraphSplitter.trim(withoutMarks(line, heading(line)));
         return plain.isEmpty() ? line : plain;
     }
 

@@ -74,8 +74,8 @@ public final class TokenizedArticle {
 
     /**
      * Tests whether scanning two paragraphs together gives the same word boundaries as scanning each alone. The first
-     * must be followed by a line break or space. The second must follow a line break, or start with a character that
-     * never joins a space.
+     * must be followed by a line break or space. The second must follow a line break, or follow a space and start with an
+     * ASCII letter or digit, which never joins a space.
      */
     private static boolean isPartedByWhiteSpace(String text, Paragraph before, Paragraph behind) {
         int end = before.end();
@@ -89,7 +89,8 @@ public final class TokenizedArticle {
             }
         }
         char last = text.charAt(start - 1);
-        return last == '\n' || last == '\r' || Characters.isWordAfterBlank(last, text.charAt(start));
+        char next = text.charAt(start);
+        return last == '\n' || last == '\r' || (last == ' ' && next < 0x80 && Character.isLetterOrDigit(next));
     }
 
     /** {@return the article} */

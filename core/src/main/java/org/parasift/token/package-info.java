@@ -1,7 +1,7 @@
 /**
  * Word tokenization. {@link org.parasift.token.Tokenizer} returns a list of {@link org.parasift.token.Token}s or, to avoid
  * allocation, fills a reusable {@link org.parasift.token.Tokens} buffer. {@link org.parasift.token.TokenCursor} iterates over
- * a text of any length, and {@link org.parasift.token.TokenizedArticle} holds the tokens of all paragraphs of an article.
+ * a text of any length.
  *
  * <p>The implementation is easiest to read in this order:
  *
