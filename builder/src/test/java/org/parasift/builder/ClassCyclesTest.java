@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.builder.bench.QualityCommands;
 import org.parasift.classify.Model;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
 import org.parasift.train.TrainRun;
@@ -40,7 +40,9 @@ class ClassCyclesTest {
     /** Cycles that public signatures of release 0.1.0 make. */
     private static final Set<Set<String>> RELEASED = Set.of(
             // FeatureRecipe.compile() gives an extractor, FeatureExtractor.recipe() its recipe.
-            Set.of("org.parasift.features.FeatureExtractor", "org.parasift.features.FeatureRecipe"),
+            Set.of(
+                    "org.parasift.features.internal.recipe.FeatureExtractor",
+                    "org.parasift.features.internal.recipe.FeatureRecipe"),
             // Choice.of takes TrainRun.Settings, TrainRun.run takes a Choice.
             Set.of("org.parasift.train.Choice", "org.parasift.train.TrainRun"));
 

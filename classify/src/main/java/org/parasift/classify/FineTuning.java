@@ -9,7 +9,7 @@ import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.classify.internal.pipeline.score.Correction;
-import org.parasift.features.KeyTable;
+import org.parasift.features.internal.hash.KeyTable;
 
 /**
  * A linear correction of a model's spam score: {@code scale * score + bias + weights · features}. The features are those of

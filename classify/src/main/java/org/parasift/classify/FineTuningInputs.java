@@ -6,8 +6,8 @@ import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.score.UnrelatedScorer;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
 
 /** Receives the inputs that a {@link FineTuning} has at prediction time, in order to fit one. */

@@ -5,8 +5,8 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.pipeline.score.LinearScorer;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Knowledge;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /** Creates large linear models without an intermediate array of double-precision weights. */
 public final class LinearModels {

@@ -25,8 +25,8 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.score.LinearScorer;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
 import org.parasift.classify.internal.pipeline.score.Scorer;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Knowledge;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /**
  * Holds everything needed to classify: feature recipe, labels, weights, trees or network, calibration, thresholds and provenance.

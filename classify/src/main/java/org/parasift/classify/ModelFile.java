@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.format.ModelContainer;
-import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.encoder.EncoderException;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /**
  * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.

@@ -21,8 +21,8 @@ import org.parasift.classify.internal.pipeline.score.LinearScorer;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Knowledge;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /**
  * Holds the trained parts of a model and checks that they match.

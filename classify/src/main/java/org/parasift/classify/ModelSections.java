@@ -36,8 +36,8 @@ import org.parasift.classify.internal.pipeline.score.Generation;
 import org.parasift.classify.internal.pipeline.score.LinearScorer;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
 import org.parasift.classify.internal.pipeline.score.Scorer;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Knowledge;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /** Reads and writes the sections of a model file. */
 final class ModelSections {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.text.html.HtmlStrings;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
 
 /**

@@ -21,9 +21,9 @@ import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Knowledge;
+import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
 
 /**

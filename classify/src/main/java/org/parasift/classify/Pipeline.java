@@ -25,8 +25,8 @@ import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
 import org.parasift.classify.internal.pipeline.score.TextModel;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureFamily;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 
 /** Compiles the parts of a model for prediction, and creates the analyzers that use them. Immutable and thread-safe. */
 final class Pipeline {

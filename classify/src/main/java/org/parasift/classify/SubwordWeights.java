@@ -1,7 +1,7 @@
 package org.parasift.classify;
 
 import org.parasift.classify.internal.parts.topic.FoldedSubwords;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /**
  * A linear model over pretrained vectors, folded into one weight per subword so that prediction needs no vector table.

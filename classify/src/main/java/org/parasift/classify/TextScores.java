@@ -8,9 +8,9 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.KeyTable;
-import org.parasift.features.TextScorer;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.learned.TextScorer;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /**
  * Computes several linear scores of a paragraph's words, which trees use as dense features. Immutable and thread-safe.

@@ -15,9 +15,8 @@ import org.parasift.classify.internal.parts.language.LanguageIdentifier;
 import org.parasift.classify.internal.parts.topic.SubwordModel;
 import org.parasift.classify.internal.parts.topic.TopicClassifier;
 import org.parasift.classify.internal.parts.topic.TopicScorer;
-import org.parasift.features.ArticleWords;
-import org.parasift.features.Idf;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.Idf;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -49,7 +48,7 @@ public final class TopicModel {
     }
 
     /**
-     * Creates a model over the vectors of {@link ArticleWords}. Positive weights indicate the topic.
+     * Creates a model over the vectors of {@code ArticleWords}. Positive weights indicate the topic.
      *
      * @param bias the intercept
      * @param keys distinct feature keys, in any order

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 /** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */
 @Tag("slow")

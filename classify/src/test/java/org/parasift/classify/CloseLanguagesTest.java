@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.parasift.classify.internal.legacy.ContextScorer;
 import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;
 
 /** Shows the rows that the second stage of a tree model reads. */

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;

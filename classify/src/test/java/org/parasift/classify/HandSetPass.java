@@ -14,9 +14,9 @@ import org.parasift.classify.internal.parts.unrelated.Regression;
 import org.parasift.classify.internal.parts.unrelated.Regressions;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Subwords;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.vectors.Subwords;
 
 /** A model with hand-set weights for four words beside a network of constant scores, and texts for it. */
 final class HandSetPass {

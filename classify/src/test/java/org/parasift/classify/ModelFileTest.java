@@ -23,10 +23,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Idf;
-import org.parasift.features.Knowledge;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 
 class ModelFileTest {

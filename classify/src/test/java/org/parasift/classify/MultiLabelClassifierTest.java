@@ -21,14 +21,14 @@ import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.KeyTable;
-import org.parasift.features.Orders;
-import org.parasift.features.Page;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Orders;
+import org.parasift.features.internal.sparse.Weighting;
 
 class MultiLabelClassifierTest {
     private static final FeatureRecipe WORDS = new FeatureRecipe(

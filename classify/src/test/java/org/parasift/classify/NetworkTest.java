@@ -21,12 +21,12 @@ import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.network.Window;
 import org.parasift.classify.internal.pipeline.score.Generation;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Idf;
-import org.parasift.features.KeyTable;
-import org.parasift.features.Subwords;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.network.QuantizedRows;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.text.Article;
 
 /** Tests a model with a network, whose weights are random or set by hand. Its other parts are the built-in ones. */

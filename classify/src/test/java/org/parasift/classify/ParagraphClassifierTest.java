@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 
 class ParagraphClassifierTest {

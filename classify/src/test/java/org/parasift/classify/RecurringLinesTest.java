@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.LineMemory;
-import org.parasift.features.Page;
+import org.parasift.features.internal.learned.LineMemory;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.math.weights.LinearWeights;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Knowledge;
-import org.parasift.features.Page;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
 
 class TextScoresTest {

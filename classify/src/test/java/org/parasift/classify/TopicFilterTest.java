@@ -8,9 +8,9 @@ import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.ArticleWords;
-import org.parasift.features.Idf;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 

@@ -10,8 +10,8 @@ import org.parasift.classify.Trees.Node;
 import org.parasift.classify.internal.legacy.ContextScorer;
 import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.text.Article;
 
 class UnusedColumnsTest {

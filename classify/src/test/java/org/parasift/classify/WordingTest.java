@@ -35,7 +35,7 @@ import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.classify.internal.parts.unrelated.Wording;
 import org.parasift.classify.internal.parts.unrelated.WordingModel;
 import org.parasift.classify.internal.parts.unrelated.WordingWeights;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 

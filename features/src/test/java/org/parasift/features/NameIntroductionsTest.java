@@ -7,6 +7,14 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.learned.Lexicon;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.internal.text.Stems;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 

@@ -12,8 +12,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.text.ArticleText;
-import org.parasift.features.text.WordEntries.Field;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.text.ArticleText;
+import org.parasift.features.internal.text.WordEntries.Field;
+import org.parasift.features.internal.topic.ArticleWords;
+import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 

@@ -30,7 +30,7 @@ import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.WebPage;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.document.InputDocument;

@@ -7,12 +7,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.VectorTable;
-import org.parasift.features.Weighting;
 import org.parasift.features.internal.encoder.EncoderReference;
 import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.internal.vectors.VectorTable;
 
 class EncoderModelTest {
     @Test

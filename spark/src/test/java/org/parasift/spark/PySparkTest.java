@@ -21,7 +21,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.cli.Parasift;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.TemplateFile;
 import org.parasift.text.Article;

@@ -2,8 +2,8 @@ package org.parasift.train;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;

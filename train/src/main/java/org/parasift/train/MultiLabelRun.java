@@ -14,7 +14,7 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;

@@ -13,7 +13,7 @@ import org.parasift.classify.Calibration;
 import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Orders;
-import org.parasift.features.VectorTable;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Orders;
+import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /** The feature recipes that have a name on the command line. */
 public final class Recipes {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;

@@ -6,9 +6,9 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
-import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /** Creates a network whose scores do not depend on how the built-in model was trained. */
 public final class HandSetNetwork {

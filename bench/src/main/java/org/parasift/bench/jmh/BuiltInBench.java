@@ -9,7 +9,7 @@ import org.parasift.bench.text.BenchText;
 import org.parasift.bench.text.NewsText;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
-import org.parasift.features.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.text.Article;
 
 /**

@@ -8,10 +8,10 @@ import org.parasift.builder.examples.NewsExamples;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.Trees;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Knowledge;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.token.Tailoring;
 import org.parasift.train.internal.text.Hashes;
 

@@ -13,9 +13,9 @@ import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.template.TemplateThresholds;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.VectorTable;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
 

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.parasift.classify.internal.parts.network.RowProducts;
-import org.parasift.features.Idf;
-import org.parasift.features.KeyTable;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.network.QuantizedRows;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.Resources;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.topic.LanguageTransfer;

@@ -11,7 +11,7 @@ import org.parasift.builder.unrelated.Text.Subject;
 import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.classify.internal.parts.unrelated.Wording;
 import org.parasift.classify.internal.parts.unrelated.WordingWeights;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.fit.TwoClassRegression;
 import org.parasift.train.internal.settings.Settings;

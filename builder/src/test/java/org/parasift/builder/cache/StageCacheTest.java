@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.io.internal.data.AtomicFile;
 
 class StageCacheTest {

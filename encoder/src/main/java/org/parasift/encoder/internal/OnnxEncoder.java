@@ -19,9 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import org.parasift.features.VectorTable;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.EncoderRuntime;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /**
  * Encodes one text at a time, on the calling thread. In a batch, padding and dynamic quantization would make a vector depend on

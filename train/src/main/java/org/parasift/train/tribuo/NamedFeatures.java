@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
 import org.tribuo.Feature;
 
 /** Extracts the features of a paragraph as Tribuo features with readable names. */

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.topic.MainLanguage;
 import org.parasift.train.internal.topic.TopicArticle;

@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Lexicon;
-import org.parasift.features.Page;
-import org.parasift.features.VectorTable;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.learned.Lexicon;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.text.Hashes;
 

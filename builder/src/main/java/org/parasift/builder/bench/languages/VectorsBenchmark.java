@@ -15,7 +15,7 @@ import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 import org.parasift.train.Choice;
 import org.parasift.train.DefaultSettings;

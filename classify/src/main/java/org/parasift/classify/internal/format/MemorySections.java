@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.format;
 
 import java.io.IOException;
-import org.parasift.features.Lexicon;
-import org.parasift.features.LineMemory;
+import org.parasift.features.internal.learned.Lexicon;
+import org.parasift.features.internal.learned.LineMemory;
 
 /** Reads and writes the {@code LEXI} and {@code LINE} sections, which hold the lexicon and the line memory. */
 public final class MemorySections {

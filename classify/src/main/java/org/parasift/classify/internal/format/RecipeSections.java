@@ -3,10 +3,10 @@ package org.parasift.classify.internal.format;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.VectorTable;
 import org.parasift.features.internal.encoder.EncoderReference;
 import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /** Reads and writes the sections {@code ENCD}, {@code VECS} and {@code RECP}, which hold a recipe and its encoder or custom vectors. */
 public final class RecipeSections {

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 /**
  * Lets the tables of one model file share their keys and index if the keys are equal. The network and the topic model list

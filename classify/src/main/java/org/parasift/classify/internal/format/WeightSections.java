@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.Quantization;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 /** Reads and writes the {@code LINR}, {@code TEXT} and {@code IDFS} sections, which hold keys and weights. */
 public final class WeightSections {

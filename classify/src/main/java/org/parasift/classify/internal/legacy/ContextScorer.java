@@ -18,9 +18,9 @@ import org.parasift.classify.internal.math.tree.UsedColumns;
 import org.parasift.classify.internal.parts.markup.PlaceColumns;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.Page;
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.text.Buffers;
 
 /**
  * Scores a text in two stages. The first scores all paragraphs in batches. The second rescores each one from its own

@@ -7,7 +7,7 @@ import org.parasift.classify.internal.parts.segmenter.Gap;
 import org.parasift.classify.internal.parts.segmenter.Row;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

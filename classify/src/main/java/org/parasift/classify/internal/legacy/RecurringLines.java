@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
 import org.parasift.classify.internal.pipeline.score.ScoredParagraph;
-import org.parasift.features.LineMemory;
+import org.parasift.features.internal.learned.LineMemory;
 
 /**
  * Raises the boilerplate score of a line that appears in several articles of a site. Applies to news models whose recipe

@@ -11,7 +11,7 @@ import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.LineMemory;
+import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.text.Article;
 
 /** Scores an English unit as an article of its own, because the text model cannot read the units around it. */

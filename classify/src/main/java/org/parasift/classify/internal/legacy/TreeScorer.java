@@ -9,8 +9,8 @@ import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 
 /**
  * Scores paragraphs with trees over the columns of a recipe; see {@link ContextScorer}.

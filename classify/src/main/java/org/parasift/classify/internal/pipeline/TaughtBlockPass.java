@@ -19,9 +19,9 @@ import org.parasift.classify.internal.pipeline.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
 
 /**

@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.text;
 
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /** Finds the ends of English sentences without allocating, including ends that lack the following space. */
 public final class SentenceEnds {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 class ModelReaderTest {
     private static final long[] KEYS = {1L << 24, 200L << 24, 1L << 62};

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 class SharedKeysTest {
     private static Idf table(long lastKey, float lastWeight) {

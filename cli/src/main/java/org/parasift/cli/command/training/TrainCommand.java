@@ -18,7 +18,7 @@ import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.FineTuneRun;

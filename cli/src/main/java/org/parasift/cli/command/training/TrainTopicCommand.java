@@ -16,7 +16,7 @@ import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
 import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.ScoreTable;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;

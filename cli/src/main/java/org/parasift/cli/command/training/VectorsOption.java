@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.output.Console;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.VectorFile;
 import picocli.CommandLine.Option;

@@ -16,7 +16,7 @@ import org.parasift.classify.TopicModel;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 /** A decision or refusal that would surprise comes with its reason. */
 class ReasonsTest {

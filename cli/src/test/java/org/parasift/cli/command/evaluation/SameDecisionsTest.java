@@ -26,7 +26,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Run;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.encoder.EncoderRuntime.Encoding;
-import org.parasift.features.text.ArticleText;
+import org.parasift.features.internal.text.ArticleText;
 
 /**
  * Turns texts into the vectors that a model reads: those of a pretrained encoder, centred on the training

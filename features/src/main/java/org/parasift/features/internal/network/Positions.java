@@ -1,8 +1,8 @@
 package org.parasift.features.internal.network;
 
 import java.util.List;
-import org.parasift.features.hash.DistinctKeys;
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.hash.DistinctKeys;
+import org.parasift.features.internal.text.Buffers;
 
 /** Describes where each unit is, and whether its text appears elsewhere. Reusable. */
 final class Positions {

@@ -1,8 +1,8 @@
 package org.parasift.features.internal.network;
 
 import java.util.List;
-import org.parasift.features.hash.DistinctKeys;
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.hash.DistinctKeys;
+import org.parasift.features.internal.text.Buffers;
 
 /** Measures how many of each unit's words also occur in other units. Reusable. */
 final class SharedWords {

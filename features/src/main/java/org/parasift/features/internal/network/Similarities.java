@@ -2,7 +2,7 @@ package org.parasift.features.internal.network;
 
 import java.util.Arrays;
 import java.util.List;
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.text.Buffers;
 
 /** Compares the pretrained vector of each unit with those of the others. Reusable. */
 final class Similarities {

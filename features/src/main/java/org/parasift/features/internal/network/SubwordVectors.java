@@ -1,6 +1,6 @@
 package org.parasift.features.internal.network;
 
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 /**
  * Pretrained vectors, shortened so that a model can store them. Immutable and thread-safe.

@@ -2,8 +2,8 @@ package org.parasift.features.internal.network;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.features.Page;
-import org.parasift.features.Subwords;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.vectors.Subwords;
 
 /**
  * Encodes consecutive units: call {@link #clear}, {@link #add} each, and {@link #finish}. The work and memory per unit are

@@ -1,13 +1,13 @@
 package org.parasift.features.internal.network;
 
-import static org.parasift.features.hash.FeatureKeys.mix;
+import static org.parasift.features.internal.hash.FeatureKeys.mix;
 
 import java.util.Arrays;
-import org.parasift.features.Subwords;
-import org.parasift.features.text.ArticleEntries;
-import org.parasift.features.text.Chars;
-import org.parasift.features.text.WordEntries;
-import org.parasift.features.text.WordEntries.Field;
+import org.parasift.features.internal.text.ArticleEntries;
+import org.parasift.features.internal.text.Chars;
+import org.parasift.features.internal.text.WordEntries;
+import org.parasift.features.internal.text.WordEntries.Field;
+import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
 

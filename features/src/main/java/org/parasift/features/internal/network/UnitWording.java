@@ -1,6 +1,6 @@
 package org.parasift.features.internal.network;
 
-import static org.parasift.features.hash.FeatureKeys.mix;
+import static org.parasift.features.internal.hash.FeatureKeys.mix;
 
 /** Derives the hashed features and the shape of a unit from its symbols. */
 final class UnitWording {

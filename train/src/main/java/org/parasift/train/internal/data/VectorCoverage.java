@@ -1,7 +1,7 @@
 package org.parasift.train.internal.data;
 
 import java.util.List;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 import org.parasift.token.Token;
 import org.parasift.token.Tokenizer;

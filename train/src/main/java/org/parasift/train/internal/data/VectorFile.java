@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.StringTokenizer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.Decompression;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;

@@ -2,9 +2,9 @@ package org.parasift.train.internal.finetune;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /**
  * Penalizes the weight of a word in proportion to its frequency in story text, because changing it would move every story. The

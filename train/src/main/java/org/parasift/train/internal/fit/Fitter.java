@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.Model;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.internal.data.Resources;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;

@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.features.FeatureCollisionException;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureCollisionException;
+import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.token.TokenizedArticle;
 import org.parasift.train.corpus.Example;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.StreamSupport;
 import org.parasift.classify.Link;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;

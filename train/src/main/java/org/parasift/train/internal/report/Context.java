@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Page;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.token.Tailoring;
 

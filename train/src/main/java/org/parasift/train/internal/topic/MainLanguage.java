@@ -10,7 +10,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 import org.parasift.text.ParagraphSplitter;
 
 /** Finds the language that a news model's topic filter would assume for most of a user's examples. */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /** Reads the subword counts of passages that were translated into many languages. They come with the current built-in table. */
 final class Passages {

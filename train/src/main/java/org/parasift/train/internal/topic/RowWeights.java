@@ -1,7 +1,7 @@
 package org.parasift.train.internal.topic;
 
 import org.parasift.classify.SubwordWeights;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /**
  * A fitted subword model before quantization.

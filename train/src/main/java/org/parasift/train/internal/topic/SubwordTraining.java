@@ -5,11 +5,11 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.SubwordWeights;
-import org.parasift.features.ArticleSubwords;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Lexicon;
-import org.parasift.features.Page;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.learned.Lexicon;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.topic.ArticleSubwords;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.internal.settings.Settings;
 
 /**

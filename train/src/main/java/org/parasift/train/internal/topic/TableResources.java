@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /** Reads the files that accompany a built-in vector table. {@code builder/vectors/README.md} describes their formats. */
 final class TableResources {

@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.MarkdownText;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 

@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.parasift.features.ArticleWords;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.token.Tokenizer;
 
 /**

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.parasift.classify.TopicModel;
-import org.parasift.features.ArticleWords;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Idf;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.train.internal.settings.Settings;
 
 /** Fits the word model: logistic regression on {@link ArticleWords}, without an intercept. */

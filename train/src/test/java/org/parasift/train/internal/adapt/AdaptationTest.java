@@ -19,7 +19,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
-import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.train.HandSetNetwork;
 import org.parasift.train.corpus.Corpus;

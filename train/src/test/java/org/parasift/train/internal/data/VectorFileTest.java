@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.Subwords;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.vectors.Subwords;
+import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.InputException;
 

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Weighting;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
 

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.TextScores;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
 import org.parasift.train.fit.TrainerSpec;
 

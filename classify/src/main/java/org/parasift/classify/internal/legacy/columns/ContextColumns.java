@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.math.tree.UsedColumns;
 import org.parasift.classify.internal.math.weights.Logistic;
-import org.parasift.features.Page;
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.text.Buffers;
 
 /**
  * Second-stage features that describe a paragraph's surroundings by the first-stage scores. Owned by one thread.

@@ -12,8 +12,8 @@ import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.GuardedPattern;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.text.Chars;
 
 /**
  * Second-stage features for line forms, tables, comment sections, repeated blocks, error pages and the sentences within a paragraph.

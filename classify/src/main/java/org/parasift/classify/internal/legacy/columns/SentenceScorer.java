@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.legacy.columns;
 
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 
 /** Computes the text scores of part of a paragraph. Not thread-safe. */
 public final class SentenceScorer {

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.math.tree.UsedColumns;
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.text.Buffers;
 
 /**
  * Second-stage features for a change of voice. News is told in the third person, whereas comments and appeals say "I", "we" and

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.internal.parts.segmenter.Row;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /**
  * Describes pieces for the trees that decide whether to remove them. Each unit of the article has been scored as if it

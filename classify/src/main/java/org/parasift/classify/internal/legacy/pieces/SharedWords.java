@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.parasift.features.hash.DistinctKeys;
-import org.parasift.features.hash.FeatureKeys;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.hash.DistinctKeys;
+import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.text.Chars;
 
 /** Measures, in any language, how many of its long words a unit shares with the story, and whether it is a copy. */
 final class SharedWords {

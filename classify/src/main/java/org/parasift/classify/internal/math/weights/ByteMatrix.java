@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.math.weights;
 
-import org.parasift.features.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /**
  * Stores 8-bit weights as a model file does, and scales them when they are used. They need no conversion on loading,

@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.math.weights;
 
-import org.parasift.features.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /** Stores weights in single precision. */
 final class FloatMatrix implements WeightMatrix {

@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.math.weights;
 
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.KeyTable;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /**
  * Stores three columns of 8-bit weights in the spare bits of a hash table with {@value Quantization#COMPACT_BITS}-bit

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Idf;
-import org.parasift.features.KeyTable;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Idf;
 
 /**
  * Stores a linear model as one row of weights per key. A two-label model usually keeps only the difference, as one

@@ -8,9 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
-import org.parasift.features.Idf;
-import org.parasift.features.KeyTable;
-import org.parasift.features.Knowledge;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.sparse.Idf;
 
 /** Derives linear weights from others by compacting them, merging two labels into one column, or adding to a column. */
 public final class WeightChanges {

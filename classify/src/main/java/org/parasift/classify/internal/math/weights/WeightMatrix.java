@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.math.weights;
 
-import org.parasift.features.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /** Holds one weight per feature and column. Row 0 has the zeros of unknown features. Immutable and thread-safe. */
 interface WeightMatrix {

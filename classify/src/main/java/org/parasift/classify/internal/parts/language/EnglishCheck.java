@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.parts.language;
 
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 
 /** Tells English from all other languages, including unknown ones. Allocates nothing. Owned by one thread. */
 public interface EnglishCheck {

@@ -3,17 +3,17 @@ package org.parasift.classify.internal.parts.language;
 import java.util.List;
 import java.util.Set;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.FeatureFamily;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Orders;
-import org.parasift.features.Page;
-import org.parasift.features.Weighting;
-import org.parasift.features.hash.FeatureKeys;
-import org.parasift.features.text.ArticleEntries;
-import org.parasift.features.text.ArticleText;
-import org.parasift.features.text.Buffers;
-import org.parasift.features.text.WordEntries;
-import org.parasift.features.text.WordEntries.Field;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Orders;
+import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.internal.text.ArticleEntries;
+import org.parasift.features.internal.text.ArticleText;
+import org.parasift.features.internal.text.Buffers;
+import org.parasift.features.internal.text.WordEntries;
+import org.parasift.features.internal.text.WordEntries.Field;
 
 /**
  * Gives the score of a {@link SampleScorer} for a sample of an article that is already tokenized, from the entries of its

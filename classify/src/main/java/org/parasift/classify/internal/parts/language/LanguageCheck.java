@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.Lexicon;
-import org.parasift.features.Stems;
+import org.parasift.features.internal.learned.Lexicon;
+import org.parasift.features.internal.text.Stems;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 

@@ -2,8 +2,8 @@ package org.parasift.classify.internal.parts.language;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.token.Tokenizer;
 
 /**

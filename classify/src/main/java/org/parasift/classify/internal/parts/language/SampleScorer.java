@@ -5,10 +5,10 @@ import java.util.function.Supplier;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /** Linear classifiers over the n-grams of a short text. Immutable and thread-safe. */
 public final class SampleScorer {

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.parts.layout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /**
  * Finds the linked items of a list that belongs to the story. A sentence introduces such a list, and its items are names,

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.segmenter.Words;
 import org.parasift.classify.internal.text.Entities;
 import org.parasift.classify.internal.text.Punctuation;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
 

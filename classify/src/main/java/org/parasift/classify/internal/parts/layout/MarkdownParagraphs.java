@@ -9,7 +9,7 @@ import org.parasift.classify.internal.parts.layout.VisibleParagraph.Kind;
 import org.parasift.classify.internal.text.markdown.Block;
 import org.parasift.classify.internal.text.markdown.Inline;
 import org.parasift.classify.internal.text.markdown.Markdown;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

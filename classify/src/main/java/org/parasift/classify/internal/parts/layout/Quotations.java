@@ -4,7 +4,7 @@ import java.util.BitSet;
 import org.parasift.classify.internal.parts.segmenter.ParagraphDivider;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.text.Punctuation;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /** Gives quoted speech the double quotation marks that the models know best, whatever its style. */
 final class Quotations {

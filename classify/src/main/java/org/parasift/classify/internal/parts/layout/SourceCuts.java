@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.text.markdown.Inline;
 import org.parasift.classify.internal.text.markdown.Markdown;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /**
  * Maps the places where a paragraph may be divided to the source. No cut lies inside a link or emphasis, except in emphasis

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.parts.markup;
 
 import java.util.Arrays;
 import org.parasift.classify.internal.math.weights.LinearWeights;
-import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.internal.hash.FeatureKeys;
 
 /**
  * Scores the wording of a line in any script with a linear model over character n-grams. Unlike the {@code chars}

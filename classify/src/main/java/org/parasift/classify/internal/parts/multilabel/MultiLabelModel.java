@@ -21,13 +21,13 @@ import org.parasift.classify.internal.format.RecipeSections;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.Logistic;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureRecipe;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Idf;
-import org.parasift.features.Knowledge;
-import org.parasift.features.Page;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Idf;
 import org.parasift.text.ParagraphSplitter;
 
 /** The contents of a multi-label model file. A label's score is its log-odds before calibration. Immutable and thread-safe. */

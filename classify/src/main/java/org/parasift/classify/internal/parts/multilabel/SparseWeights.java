@@ -10,9 +10,9 @@ import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.KeyTable;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /**
  * The linear models of all labels. Most features matter to few labels, so each feature lists only its own weights, and

@@ -6,11 +6,11 @@ import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.features.internal.network.TextEncoder;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.Paragraph;
 
 /** Encodes the units of a text with what its layout shows about them. Owned by one thread. */

@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.parts.network;
 
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.text.Buffers;
 
 /**
  * Multiplies a vector by a matrix, as a sum of rows. Owned by one thread.

@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.parts.segmenter;
 
-import static org.parasift.features.hash.FeatureKeys.mix;
+import static org.parasift.features.internal.hash.FeatureKeys.mix;
 
-import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.internal.hash.FeatureKeys;
 
 /**
  * Describes the gap before a word by the three words on each side, their shapes, the spacing, and how the current sentence

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.parts.segmenter;
 
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.text.Punctuation;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /**
  * Recognizes a paragraph that needs no division, without scoring all its gaps. Owned by one thread.

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.parts.segmenter;
 
 import java.util.List;
 import org.parasift.classify.internal.text.lines.LineEnds;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /** Tests whether punctuation certainly ends a sentence. Each test reads a bounded number of characters. */
 public final class SentenceBoundaries {

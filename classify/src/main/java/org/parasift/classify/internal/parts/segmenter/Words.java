@@ -2,8 +2,8 @@ package org.parasift.classify.internal.parts.segmenter;
 
 import java.util.Arrays;
 import org.parasift.classify.internal.text.Punctuation;
-import org.parasift.features.hash.FeatureKeys;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.text.Chars;
 
 /**
  * The words of a line, with their punctuation. A word ends at whitespace, and where two paragraphs may have been joined

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.text.site.SiteNames;
-import org.parasift.features.LineMemory;
+import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.text.site.SiteNames;
-import org.parasift.features.LineMemory;
+import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.text.Article;
 
 /**

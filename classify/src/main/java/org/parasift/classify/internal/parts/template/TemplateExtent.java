@@ -6,7 +6,7 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.parts.segmenter.Words;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 import org.parasift.token.Tokens;
 
 /**

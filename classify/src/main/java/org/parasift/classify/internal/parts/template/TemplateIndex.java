@@ -11,7 +11,7 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.text.site.ArticleSite;
-import org.parasift.features.LineMemory;
+import org.parasift.features.internal.learned.LineMemory;
 
 /** Finds the template that decides a line. Immutable and thread-safe. */
 @SuppressWarnings("exports") // exported only for Parasift's other jars

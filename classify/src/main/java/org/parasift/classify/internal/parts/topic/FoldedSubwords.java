@@ -6,11 +6,11 @@ import java.util.Map;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Idf;
-import org.parasift.features.KeyTable;
-import org.parasift.features.Subwords;
-import org.parasift.features.VectorTable;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.vectors.Subwords;
+import org.parasift.features.internal.vectors.VectorTable;
 
 /** Stores and applies the weights of {@code SubwordWeights}. Immutable and thread-safe. */
 public final class FoldedSubwords {

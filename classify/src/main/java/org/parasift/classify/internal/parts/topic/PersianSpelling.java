@@ -2,7 +2,7 @@ package org.parasift.classify.internal.parts.topic;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;

@@ -8,7 +8,7 @@ import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.language.LanguageGroup;
 import org.parasift.classify.internal.parts.language.LanguageIdentifier;
-import org.parasift.features.Idf;
+import org.parasift.features.internal.sparse.Idf;
 
 /**
  * The weights and thresholds of a topic model. Immutable and thread-safe; {@link TopicScorer} applies them.

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.parts.language.LanguageIdentifier;
-import org.parasift.features.ArticleSubwords;
-import org.parasift.features.ArticleWords;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Idf;
-import org.parasift.features.Page;
-import org.parasift.features.Subwords;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.topic.ArticleSubwords;
+import org.parasift.features.internal.topic.ArticleWords;
+import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.token.Tokenizer;
 
 /**

@@ -3,12 +3,12 @@ package org.parasift.classify.internal.parts.unrelated;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.parasift.features.Page;
-import org.parasift.features.hash.DistinctKeys;
+import org.parasift.features.internal.hash.DistinctKeys;
 import org.parasift.features.internal.network.Cosines;
 import org.parasift.features.internal.network.RowSum;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.text.Chars;
 import org.parasift.token.Tokenizer;
 
 /**

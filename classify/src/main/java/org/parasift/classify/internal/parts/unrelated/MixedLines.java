@@ -2,7 +2,7 @@ package org.parasift.classify.internal.parts.unrelated;
 
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.text.lines.LineEnds;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.token.Tokenizer;
 
 /**

@@ -1,13 +1,13 @@
 package org.parasift.classify.internal.parts.unrelated;
 
 import org.parasift.classify.internal.parts.topic.FoldedSubwords;
-import org.parasift.features.Idf;
-import org.parasift.features.Page;
-import org.parasift.features.Subwords;
 import org.parasift.features.internal.network.RowSum;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.text.ArticleEntries;
-import org.parasift.features.text.WordEntries;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.text.ArticleEntries;
+import org.parasift.features.internal.text.WordEntries;
+import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.token.Tokenizer;
 
 /** The distinct subwords at the start of a paragraph. Reusable; owned by one thread. */

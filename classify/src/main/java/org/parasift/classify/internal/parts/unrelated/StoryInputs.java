@@ -7,10 +7,10 @@ import java.util.function.IntPredicate;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.network.Window;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.text.ArticleText;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.text.ArticleText;
+import org.parasift.features.internal.text.Chars;
 
 /** Compares the paragraphs of a story that read like soft news or advertising with the others. Owned by one thread. */
 public final class StoryInputs {

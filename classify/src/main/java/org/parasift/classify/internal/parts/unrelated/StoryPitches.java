@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.token.Tokenizer;
 
 /** Describes the paragraphs of an English story that may be pitches. Owned by one thread. */

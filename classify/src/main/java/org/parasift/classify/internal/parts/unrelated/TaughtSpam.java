@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.token.Tokenizer;
 
 /**

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.page.Page;
 
 /**
  * The part of a model that finds advertisements and paragraphs on another topic. Immutable and thread-safe.

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.page.Page;
 
 /**
  * What a user's labels add to the log-odds that a paragraph is out of place: a linear function of its subwords and of the

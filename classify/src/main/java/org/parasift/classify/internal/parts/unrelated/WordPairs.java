@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.parts.unrelated;
 
-import org.parasift.features.Page;
-import org.parasift.features.hash.FeatureKeys;
-import org.parasift.features.text.ArticleText;
+import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.text.ArticleText;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.parasift.classify.internal.parts.layout.SourceRange;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /** Finds the lines at the edges of a joined paragraph that can go without leaving part of a sentence behind. */
 final class LooseLines {

@@ -19,7 +19,7 @@ import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.lines.LineEnds;
-import org.parasift.features.text.Buffers;
+import org.parasift.features.internal.text.Buffers;
 
 /**
  * Drops exact copies of earlier paragraphs, in any language. A short sentence that returns later may be a refrain, and a

@@ -12,7 +12,7 @@ import org.parasift.classify.internal.parts.topic.TopicScorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 
 /** The result of a topic model for the open article. Reusable; owned by one thread. */
 final class ScoredTopic implements ArticleTopic {

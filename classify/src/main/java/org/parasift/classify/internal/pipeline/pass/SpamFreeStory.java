@@ -12,8 +12,8 @@ import org.parasift.classify.internal.parts.unrelated.Inputs;
 import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
 import org.parasift.classify.internal.parts.unrelated.StoryInputs;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.page.Page;
 
 /** Selects the units for the second reading of a topic: those that are unlikely to be any kind of spam. Owned by one thread. */
 public final class SpamFreeStory {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 
 /** Recognizes the forms in which an author changes the topic on purpose: quotations, answers, round-ups and live blogs. */
 final class StoryForm {

@@ -22,7 +22,7 @@ import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 
 /**
  * Estimates the topic of an article from its title and its story, which is the units that their own scores keep. An article

@@ -39,8 +39,8 @@ import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.tree.TreeNodes;
 import org.parasift.classify.internal.math.weights.LinearWeights;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /**
  * Applies fine-tuning: the spam score becomes {@code scale * score + bias + weights · features}. Both spam scores of a

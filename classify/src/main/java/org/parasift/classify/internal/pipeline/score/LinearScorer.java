@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /** Scores paragraphs with a linear model over the features of a recipe. */
 public record LinearScorer(LinearWeights weights) implements Scorer {

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.pipeline.score;
 
 import org.parasift.classify.Link;
 import org.parasift.classify.internal.parts.network.Network;
-import org.parasift.features.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 
 /**
  * Scores the units of a text with a network. The model's recipe serves only fine-tuning.

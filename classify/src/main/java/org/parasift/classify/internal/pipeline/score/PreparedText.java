@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 

@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.pipeline.score;
 
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /** The paragraph that a {@link ScoreAdjustment} works on, with scratch space. Reusable; owned by one thread. */
 public final class ScoredParagraph {

@@ -7,7 +7,7 @@ import org.parasift.classify.Link;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 
 /** The weights, trees or network of a text model, which compute the raw scores of paragraphs. Immutable and thread-safe. */
 public interface Scorer {

@@ -16,11 +16,11 @@ import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel.Input;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
 import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
 import org.parasift.features.internal.network.SubwordVectors;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
 
 /** Computes and explains the score that a {@link SingleTextModel} gives a text. Reusable; owned by one thread. */
 @SuppressWarnings("EnumOrdinal") // the order of the inputs is that of the model file

@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.pipeline.score;
 
 import java.util.List;
-import org.parasift.features.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureExtractor;
 
 /**
  * The parts of a model that turn a paragraph into probabilities. Immutable and thread-safe; {@link TextModelScorer}

@@ -17,7 +17,7 @@ import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.classify.internal.parts.unrelated.WordPairs;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 
 /** Holds and explains the score that an {@link UnrelatedModel} gives one paragraph. Reusable; owned by one thread. */
 public final class UnrelatedScorer implements UnitScorer {

@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.pipeline.unit;
 
 import org.parasift.classify.internal.text.site.ArticleSite;
-import org.parasift.features.LineMemory;
+import org.parasift.features.internal.learned.LineMemory;
 
 /**
  * The inputs of a prediction other than the text.

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.text.duplicate;
 
 import java.util.Arrays;
 import java.util.function.IntPredicate;
-import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.internal.hash.FeatureKeys;
 
 /**
  * Maps the values of one band to the positions of the first signatures that have them. Not thread-safe.

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.text.duplicate;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
-import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.internal.hash.FeatureKeys;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 

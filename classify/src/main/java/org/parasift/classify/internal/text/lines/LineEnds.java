@@ -2,7 +2,7 @@ package org.parasift.classify.internal.text.lines;
 
 import java.util.Set;
 import org.parasift.classify.internal.text.SentenceEnds;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /** Tests whether a line starts or ends in the middle of a sentence. */
 public final class LineEnds {

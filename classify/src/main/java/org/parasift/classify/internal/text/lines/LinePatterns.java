@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.GuardedPattern;
-import org.parasift.features.text.Chars;
+import org.parasift.features.internal.text.Chars;
 
 /** Detects the {@link LineForm}s of a single line. Phrases are compared in lower case, without outer punctuation. */
 final class LinePatterns {

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.BuiltInParts;
-import org.parasift.features.FeatureVector;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 

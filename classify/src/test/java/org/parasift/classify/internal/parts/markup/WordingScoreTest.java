@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.math.weights.LinearWeights;
-import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.internal.hash.FeatureKeys;
 
 class WordingScoreTest {
     @Test

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.Page;
+import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 

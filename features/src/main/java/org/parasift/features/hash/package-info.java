@@ -1,9 +1,0 @@
-/**
- * Hashes features and words. Not part of the API. {@link org.parasift.features.hash.FeatureKeys} converts names to
- * 64-bit keys, {@link org.parasift.features.hash.KeyIndex} maps a model's keys to rows, and {@link
- * org.parasift.features.hash.DistinctKeys} numbers the distinct keys of an article.
- */
-@NullMarked
-package org.parasift.features.hash;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package org.parasift.features.internal.learned;
+
+import java.util.Optional;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.sparse.Idf;
+
+/**
+ * The data that feature families learn from training texts, stored in a model with its weights. Parts that the recipe
+ * does not require are empty.
+ *
+ * @param idf the idf of sparse features, for tf-idf recipes
+ * @param lexicon the idf and vector of each word, for {@link FeatureFamily.Cohesion}, {@link FeatureFamily.Meaning} and
+ *     {@link FeatureFamily.Passages}
+ * @param memory lines seen in other articles, for {@link FeatureFamily.SiteMemory}
+ * @param scorer linear text models, for {@link FeatureFamily.TextScores}
+ */
+public record Knowledge(
+        Optional<Idf> idf, Optional<Lexicon> lexicon, Optional<LineMemory> memory, Optional<TextScorer> scorer) {
+    /** No learned data. */
+    public static final Knowledge NONE =
+            new Knowledge(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+    /**
+     * {@return a copy with these idf weights}
+     *
+     * @param learned the weights
+     */
+    public Knowledge with(Idf learned) {
+        return new Knowledge(Optional.of(learned), lexicon, memory, scorer);
+    }
+
+    /**
+     * {@return a copy with this lexicon}
+     *
+     * @param learned the lexicon
+     */
+    public Knowledge with(Lexicon learned) {
+        return new Knowledge(idf, Optional.of(learned), memory, scorer);
+    }
+
+    /**
+     * {@return a copy with this line memory}
+     *
+     * @param learned the memory
+     */
+    public Knowledge with(LineMemory learned) {
+        return new Knowledge(idf, lexicon, Optional.of(learned), scorer);
+    }
+
+    /**
+     * {@return a copy with this text scorer}
+     *
+     * @param learned the scorer
+     */
+    public Knowledge with(TextScorer learned) {
+        return new Knowledge(idf, lexicon, memory, Optional.of(learned));
+    }
+}

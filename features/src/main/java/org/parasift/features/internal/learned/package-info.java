@@ -1,0 +1,5 @@
+/** Holds the data that feature families learn in training. Start with Knowledge. */
+@NullMarked
+package org.parasift.features.internal.learned;
+
+import org.jspecify.annotations.NullMarked;

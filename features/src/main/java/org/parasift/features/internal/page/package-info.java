@@ -1,0 +1,5 @@
+/** Holds an open article and caches its analyses. Start with Page. */
+@NullMarked
+package org.parasift.features.internal.page;
+
+import org.jspecify.annotations.NullMarked;

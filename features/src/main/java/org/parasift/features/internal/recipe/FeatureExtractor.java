@@ -1,0 +1,221 @@
+package org.parasift.features.internal.recipe;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.family.Column;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.FeatureFamily.Bag;
+import org.parasift.features.internal.family.FeatureFamily.Columns;
+import org.parasift.features.internal.family.FeatureFamily.Terms;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.learned.Lexicon;
+import org.parasift.features.internal.learned.LineMemory;
+import org.parasift.features.internal.learned.TextScorer;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.text.LineCounts;
+import org.parasift.features.internal.text.WordTable;
+import org.parasift.token.TokenizedArticle;
+import org.parasift.token.Tokenizer;
+
+/**
+ * Extracts the features of paragraphs as a {@link FeatureRecipe} specifies. Immutable and thread-safe, but each thread
+ * needs its own {@link Page} and output buffers.
+ */
+public final class FeatureExtractor {
+    private final FeatureRecipe recipe;
+    private final Tokenizer tokenizer;
+    private final WeightedBags bags;
+    private final Columns[] columnFamilies;
+    /** The index of each dense family's first column. */
+    private final int[] firstColumn;
+
+    private final Column[] columns;
+    private final List<String> termNames = new ArrayList<>();
+    /** The position of each term's key in {@link #termNames}. */
+    private final Map<Long, Integer> terms = new HashMap<>();
+
+    private final @Nullable WordTable lexicon;
+    private final @Nullable LineCounts seenLines;
+    private final @Nullable TextScorer scorer;
+
+    FeatureExtractor(FeatureRecipe recipe, Knowledge knowledge) {
+        this.recipe = recipe;
+        this.tokenizer = recipe.tailorings().isEmpty() ? Tokenizer.standard() : Tokenizer.with(recipe.tailorings());
+        List<Bag> bagFamilies = new ArrayList<>();
+        List<Columns> families = new ArrayList<>();
+        List<Column> all = new ArrayList<>();
+        int[] firsts = new int[recipe.families().size()];
+        for (FeatureFamily family : recipe.families()) {
+            if (family instanceof Bag bag) {
+                bagFamilies.add(bag);
+            } else if (family instanceof Columns some) {
+                some.requireKnowledge(knowledge);
+                firsts[families.size()] = all.size();
+                families.add(some);
+                all.addAll(some.columns());
+            } else if (family instanceof Terms selected) {
+                termNames.addAll(selected.names());
+                selected.keys().forEach(key -> terms.put(key, terms.size()));
+            }
+        }
+        this.bags = new WeightedBags(
+                bagFamilies, recipe.weighting(), knowledge.idf().orElse(null));
+        this.columnFamilies = families.toArray(new Columns[0]);
+        this.firstColumn = firsts;
+        this.columns = all.toArray(new Column[0]);
+        this.lexicon = knowledge.lexicon().map(Lexicon::table).orElse(null);
+        this.seenLines = knowledge.memory().map(LineMemory::counts).orElse(null);
+        this.scorer = knowledge.scorer().orElse(null);
+    }
+
+    /** {@return the recipe that this extractor was compiled from} */
+    public FeatureRecipe recipe() {
+        return recipe;
+    }
+
+    /** {@return the tokenizer with the recipe's tailorings} */
+    public Tokenizer tokenizer() {
+        return tokenizer;
+    }
+
+    /**
+     * Extracts the features that linear models use: the weighted sparse features, then the indicator features of each
+     * {@link Column}.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param into the vector to overwrite
+     */
+    public void extract(Page page, int paragraph, FeatureVector into) {
+        bags(page, paragraph, into);
+        if (columns.length > 0) {
+            float[] numbers = into.columns(columns.length);
+            fillFamilies(page, paragraph, numbers);
+            for (int i = 0; i < columns.length; i++) {
+                columns[i].flags(numbers[i], into);
+            }
+        }
+    }
+
+    /**
+     * Extracts only the weighted sparse features.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param into the vector to overwrite
+     */
+    public void bags(Page page, int paragraph, FeatureVector into) {
+        bags.extract(page, paragraph, into);
+    }
+
+    /**
+     * Works like {@link #extract(Page, int, FeatureVector)} on a tokenized article.
+     *
+     * @param article the tokenized article
+     * @param paragraph the index of the paragraph
+     * @param into the vector to overwrite
+     */
+    public void extract(TokenizedArticle article, int paragraph, FeatureVector into) {
+        Page page = into.page();
+        page.open(article);
+        extract(page, paragraph, into);
+    }
+
+    /**
+     * Collects the names of all features that {@link #extract(Page, int, FeatureVector)} can produce for a paragraph.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param names the collection to add to
+     */
+    public void extract(Page page, int paragraph, FeatureNames names) {
+        List<String> words = new ArrayList<>();
+        tokenizer.tokenize(page.paragraphText(paragraph)).forEach(token -> words.add(token.text()));
+        bags.names(page, paragraph, words, names);
+        for (Column column : columns) {
+            column.names(names);
+        }
+    }
+
+    /**
+     * Works like {@link #extract(Page, int, FeatureNames)} on a tokenized article.
+     *
+     * @param article the tokenized article
+     * @param paragraph the index of the paragraph
+     * @param names the collection to add to
+     */
+    public void extract(TokenizedArticle article, int paragraph, FeatureNames names) {
+        Page page = new Page();
+        page.open(article);
+        extract(page, paragraph, names);
+    }
+
+    /** {@return the names of the dense features, in the order that {@link #fill} writes them} */
+    public List<String> columns() {
+        List<String> names =
+                new ArrayList<>(Arrays.stream(columns).map(Column::name).toList());
+        names.addAll(termNames);
+        return names;
+    }
+
+    /**
+     * Extracts the dense features that trees use.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param into receives one value for each of the {@link #columns()}
+     */
+    public void fill(Page page, int paragraph, float[] into) {
+        fillFamilies(page, paragraph, into);
+        if (!terms.isEmpty()) {
+            fillTerms(page, paragraph, into);
+        }
+    }
+
+    /**
+     * Writes only the text score columns, at the positions where {@link #fill} writes them. This skips the other analyses.
+     *
+     * @param page the open text
+     * @param paragraph the paragraph's index
+     * @param into the row, with room for all {@link #columns}
+     */
+    public void fillTextScores(Page page, int paragraph, float[] into) {
+        attach(page);
+        for (int i = 0; i < columnFamilies.length; i++) {
+            if (columnFamilies[i] instanceof FeatureFamily.TextScores) {
+                columnFamilies[i].fill(page, paragraph, into, firstColumn[i]);
+            }
+        }
+    }
+
+    private void fillTerms(Page page, int paragraph, float[] into) {
+        Arrays.fill(into, columns.length, columns.length + terms.size(), 0);
+        FeatureVector present = new FeatureVector();
+        bags(page, paragraph, present);
+        for (int i = 0; i < present.size(); i++) {
+            Integer term = terms.get(present.key(i));
+            if (term != null) {
+                into[columns.length + term] = present.value(i);
+            }
+        }
+    }
+
+    private void attach(Page page) {
+        if (!page.isReadBy(this)) {
+            page.readBy(this, lexicon, seenLines, scorer == null ? null : new ArticleScorer(page, bags, scorer));
+        }
+    }
+
+    private void fillFamilies(Page page, int paragraph, float[] into) {
+        attach(page);
+        for (int i = 0; i < columnFamilies.length; i++) {
+            columnFamilies[i].fill(page, paragraph, into, firstColumn[i]);
+        }
+    }
+}

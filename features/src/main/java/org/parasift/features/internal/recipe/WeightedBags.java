@@ -1,0 +1,50 @@
+package org.parasift.features.internal.recipe;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.family.FeatureFamily.Bag;
+import org.parasift.features.internal.family.FeatureFamily.WordGrams;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.Weighting;
+
+/** Counts the features of a recipe's bag families and weighs them. Immutable and thread-safe. */
+final class WeightedBags {
+    private final Bag[] bags;
+    private final Weighting weighting;
+    private final @Nullable Idf idf;
+
+    WeightedBags(List<Bag> bags, Weighting weighting, @Nullable Idf idf) {
+        this.bags = bags.toArray(new Bag[0]);
+        this.weighting = weighting;
+        this.idf = weighting.idf() ? idf : null;
+    }
+
+    /** Writes the weighted features of a paragraph. */
+    void extract(Page page, int paragraph, FeatureVector into) {
+        into.clear();
+        for (Bag bag : bags) {
+            bag.count(page, paragraph, into);
+        }
+        weigh(into);
+    }
+
+    void weigh(FeatureVector counts) {
+        counts.weigh(weighting, idf);
+    }
+
+    /** Adds the names of the features of a paragraph; {@code words} are the folded texts of its tokens. */
+    void names(Page page, int paragraph, List<String> words, FeatureNames into) {
+        for (Bag bag : bags) {
+            bag.names(page, paragraph, words, into);
+        }
+    }
+
+    /** Returns the word n-gram family if it is the only sparse family, and null otherwise. */
+    @Nullable
+    WordGrams onlyWords() {
+        return bags.length == 1 && bags[0] instanceof WordGrams words ? words : null;
+    }
+}

@@ -1,0 +1,216 @@
+package org.parasift.features.internal.sparse;
+
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.hash.KeyIndex;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.page.Page;
+
+/**
+ * A sparse vector of feature keys and values, in order of first occurrence. Reusable and not thread-safe. Its buffers
+ * grow as needed and never shrink, so a reused vector stops allocating.
+ */
+public final class FeatureVector {
+    private int size;
+    private long[] keys = new long[512];
+    private float[] values = new float[512];
+
+    /**
+     * A hash set of the keys. A slot holds {@code base + 1 + index}, so raising {@code base} clears it. It uses the
+     * vector's key array, because a separate copy costs a fifth of the counting time.
+     */
+    private int[] slots = new int[1024];
+
+    private int base;
+    /** The index in which all features have been looked up, or null. */
+    private @Nullable KeyIndex found;
+
+    /** The lookup result for each feature. */
+    private long[] entries = new long[0];
+
+    private float[] columns = new float[0];
+    private @Nullable Page page;
+
+    /** Creates an empty vector. */
+    public FeatureVector() {}
+
+    /** {@return the number of distinct features} */
+    public int size() {
+        return size;
+    }
+
+    /**
+     * {@return the key of a feature}
+     *
+     * @param i the feature's index
+     */
+    public long key(int i) {
+        return keys[i];
+    }
+
+    /**
+     * {@return the value of a feature}
+     *
+     * @param i the feature's index
+     */
+    public float value(int i) {
+        return values[i];
+    }
+
+    /**
+     * Looks up all features in one batch, which is faster than one at a time. {@link #row} and {@link #note} are valid
+     * until the vector changes.
+     *
+     * @param table the table to search
+     */
+    public void find(KeyTable table) {
+        KeyIndex index = table.index();
+        if (found != index) {
+            if (entries.length < size) {
+                entries = new long[keys.length];
+            }
+            index.find(keys, 0, size, entries);
+            found = index;
+        }
+    }
+
+    /**
+     * {@return a feature's row plus 1 from the last {@link #find}, or 0 if it was not found}
+     *
+     * @param i the feature's index
+     */
+    public int row(int i) {
+        return Objects.requireNonNull(found).foundRow(entries[i]);
+    }
+
+    /**
+     * {@return a feature's note from the last {@link #find}, or 0 if it has none}
+     *
+     * @param i the feature's index
+     */
+    public int note(int i) {
+        return Objects.requireNonNull(found).foundNote(entries[i]);
+    }
+
+    /** Removes all features and keeps the buffers. */
+    public void clear() {
+        found = null;
+        base += size;
+        size = 0;
+        if (base > Integer.MAX_VALUE / 2) {
+            Arrays.fill(slots, 0);
+            base = 0;
+        }
+    }
+
+    /** Clears the vector and reserves space for {@code maxSize} calls of {@link #addFound}. */
+    public void clear(KeyIndex index, int maxSize) {
+        clear();
+        if (keys.length <= maxSize) {
+            int capacity = 2 * Integer.highestOneBit(maxSize);
+            keys = new long[capacity];
+            values = new float[capacity];
+            slots = new int[2 * capacity];
+            base = 0;
+        }
+        if (entries.length < keys.length) {
+            entries = new long[keys.length];
+        }
+        found = index;
+    }
+
+    /** Appends a new feature with its lookup result and returns its index. */
+    public int addFound(long key, long entry, float value) {
+        keys[size] = key;
+        entries[size] = entry;
+        values[size] = value;
+        return size++;
+    }
+
+    void increment(int i) {
+        values[i]++;
+    }
+
+    public void add(long key, float value) {
+        int mask = slots.length - 1;
+        int slot = (int) key & mask;
+        while (true) {
+            int index = slots[slot] - base - 1;
+            if (index < 0) {
+                slots[slot] = base + 1 + size;
+                append(key, value);
+                return;
+            }
+            if (keys[index] == key) {
+                values[index] += value;
+                return;
+            }
+            slot = (slot + 1) & mask;
+        }
+    }
+
+    /** Converts the counts to weights in place. */
+    public void weigh(Weighting weighting, @Nullable Idf idf) {
+        double squares = 0;
+        if (idf != null) {
+            find(idf.table());
+        }
+        boolean counts = weighting.tf() == Weighting.Tf.COUNT;
+        for (int i = 0; i < size; i++) {
+            float value = counts ? values[i] : weighting.of(values[i]);
+            if (idf != null) {
+                value *= idf.weight(row(i) - 1);
+            }
+            values[i] = value;
+            squares += (double) value * value;
+        }
+        if (weighting.l2() && squares > 0) {
+            double scale = 1 / Math.sqrt(squares);
+            for (int i = 0; i < size; i++) {
+                values[i] = (float) (values[i] * scale);
+            }
+        }
+    }
+
+    /** Returns a reusable buffer for dense features. */
+    public float[] columns(int count) {
+        if (columns.length < count) {
+            columns = new float[count];
+        }
+        return columns;
+    }
+
+    /** Returns a reusable page, so that each tokenized article is analysed only once. */
+    public Page page() {
+        if (page == null) {
+            page = new Page();
+        }
+        return page;
+    }
+
+    private void append(long key, float value) {
+        found = null;
+        keys[size] = key;
+        values[size] = value;
+        size++;
+        if (size == keys.length) {
+            grow();
+        }
+    }
+
+    private void grow() {
+        keys = Arrays.copyOf(keys, 2 * size);
+        values = Arrays.copyOf(values, 2 * size);
+        slots = new int[4 * size];
+        base = 0;
+        int mask = slots.length - 1;
+        for (int i = 0; i < size; i++) {
+            int slot = (int) keys[i] & mask;
+            while (slots[slot] != 0) {
+                slot = (slot + 1) & mask;
+            }
+            slots[slot] = i + 1;
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package org.parasift.features.internal.topic;
+
+import java.util.function.IntPredicate;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.text.ArticleText;
+import org.parasift.features.internal.text.WordEntries.Field;
+import org.parasift.features.internal.vectors.Subwords;
+import org.parasift.token.Tokenizer;
+
+/**
+ * Counts the {@link Subwords} of an article and its title, in any language. As in {@link ArticleWords}, the title and the lead
+ * count most, and stored topic models depend on the constants. Reusable and owned by one thread.
+ */
+public final class ArticleSubwords {
+    /** A subword has half the weight after this many subwords of prose. */
+    private static final float HALF_WEIGHT = 120;
+
+    /** Reading stops after about this many subwords of prose. */
+    private static final int MAX_SUBWORDS = 300;
+
+    private final FeatureVector counts = new FeatureVector();
+    private final ArticleText titleText = new ArticleText();
+    private final Counter counter = new Counter();
+
+    /** Creates an extractor. */
+    public ArticleSubwords() {}
+
+    /**
+     * Counts the subwords of an article, weighted by position.
+     *
+     * @param page the open article
+     * @param title the article's title, or an empty string
+     * @param story selects the paragraphs to read, by index
+     * @param vocabulary the subwords
+     * @return the weighted counts, whose keys are rows of the vocabulary; valid until the next call
+     */
+    public FeatureVector count(Page page, String title, IntPredicate story, Subwords vocabulary) {
+        counts.clear();
+        counter.position = 0;
+        titleText.read(title, Tokenizer.standard());
+        counter.weight = ArticleWords.TITLE_WEIGHT;
+        vocabulary.split(titleText.chars(), titleText.tokens(), 0, end(titleText, 0), counter);
+        ArticleText text = page.text();
+        for (int p = 0; p < text.paragraphs() && counter.position < MAX_SUBWORDS; p++) {
+            if (story.test(p)) {
+                counter.weight = ArticleWords.lineWeight(text, p);
+                vocabulary.split(page.entries(), Field.TOPIC_SUBWORDS, text.firstToken(p), end(text, p), counter);
+            }
+        }
+        return counts;
+    }
+
+    /** Returns the token after the last one that is read of a paragraph. */
+    private int end(ArticleText text, int paragraph) {
+        return Math.min(text.endToken(paragraph), text.firstToken(paragraph) + MAX_SUBWORDS - counter.position);
+    }
+
+    private final class Counter implements Subwords.Sink {
+        float weight;
+        int position;
+
+        @Override
+        public void accept(int row, int start, int end) {
+            counts.add(row, weight * HALF_WEIGHT / (HALF_WEIGHT + position));
+            position += weight == ArticleWords.PROSE_WEIGHT ? 1 : 0;
+        }
+    }
+}

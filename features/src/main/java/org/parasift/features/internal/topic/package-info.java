@@ -1,0 +1,5 @@
+/** Extracts one vector for a whole article, for the topic model. Start with ArticleWords. */
+@NullMarked
+package org.parasift.features.internal.topic;
+
+import org.jspecify.annotations.NullMarked;

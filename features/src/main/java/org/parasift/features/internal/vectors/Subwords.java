@@ -1,0 +1,189 @@
+package org.parasift.features.internal.vectors;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.parasift.features.internal.hash.FeatureKeys;
+import org.parasift.features.internal.hash.KeyTable;
+import org.parasift.features.internal.text.ArticleEntries;
+import org.parasift.features.internal.text.ArticleText;
+import org.parasift.features.internal.text.WordEntries;
+import org.parasift.token.TokenKind;
+import org.parasift.token.Tokenizer;
+import org.parasift.token.Tokens;
+
+/**
+ * Splits tokens into the entries of a vocabulary by greedy longest match, ignoring case. Immutable and thread-safe.
+ *
+ * <p>An entry that starts with {@link #WORD_START} matches at the start of a word, and any other entry elsewhere. Chinese and
+ * Japanese have no word starts, and their entries may span adjacent tokens. Stored models depend on this exact behaviour.
+ */
+public final class Subwords {
+    /** Marks the start of a word, as in SentencePiece. */
+    public static final char WORD_START = '▁';
+
+    /** The length of the longest entry that is found as part of a word. */
+    private static final int MAX_LENGTH = 16;
+
+    private static final int MAX_UNSPACED_LENGTH = 8;
+
+    private static final long INSIDE_WORD = 0x5375627764L;
+
+    private final KeyTable table;
+    private final boolean splitsWords;
+
+    /** Receives the entries found in a text. */
+    public interface Sink {
+        /**
+         * Receives one occurrence of an entry.
+         *
+         * @param row the entry's row
+         * @param start the offset of the word that contains it, or of the entry itself in Chinese and Japanese
+         * @param end the end of that range, exclusive
+         */
+        void accept(int row, int start, int end);
+    }
+
+    /**
+     * Creates a vocabulary.
+     *
+     * @param table the {@linkplain #key keys} of the entries
+     * @param splitsWords false to skip words that are not entries, except in Chinese and Japanese
+     */
+    public Subwords(KeyTable table, boolean splitsWords) {
+        this.table = table;
+        this.splitsWords = splitsWords;
+    }
+
+    /**
+     * {@return the key of an entry}
+     *
+     * @param entry a word or part of a word
+     */
+    public static long key(String entry) {
+        return entry.startsWith(String.valueOf(WORD_START))
+                ? Tokenizer.hash(entry.substring(1))
+                : FeatureKeys.mix(Tokenizer.hash(entry), INSIDE_WORD);
+    }
+
+    /** {@return whether words that are not entries are split} */
+    public boolean splitsWords() {
+        return splitsWords;
+    }
+
+    /**
+     * Finds the entries in a range of tokens. Characters that start no entry are skipped.
+     *
+     * @param chars the normalized text
+     * @param tokens its tokens
+     * @param from the first token
+     * @param to the token after the last
+     * @param sink receives the entries in order
+     */
+    public void split(char[] chars, Tokens tokens, int from, int to, Sink sink) {
+        for (int t = from; t < to; t++) {
+            int start = tokens.start(t);
+            if (isUnspaced(tokens.kind(t))) {
+                while (t + 1 < to && tokens.start(t + 1) == tokens.end(t) && isUnspaced(tokens.kind(t + 1))) {
+                    t++;
+                }
+                match(chars, start, tokens.end(t), false, sink);
+                continue;
+            }
+            int row = table.row(tokens.hash(t));
+            if (row >= 0) {
+                sink.accept(row, start, tokens.end(t));
+            } else if (splitsWords && isWord(tokens.kind(t))) {
+                match(chars, start, tokens.end(t), true, sink);
+            }
+        }
+    }
+
+    /**
+     * Gives the same result as {@link #split(char[], Tokens, int, int, Sink)}, but splits only words that are new to the
+     * thread. Internal to Parasift, and may change in any release.
+     *
+     * @param article the tokens
+     * @param field the field that keeps the subwords of a word
+     * @param from the first token
+     * @param to the token after the last
+     * @param sink receives the entries in order
+     * @hidden
+     */
+    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for Parasift's other jars; Javadoc supports the tag
+    public void split(ArticleEntries article, WordEntries.Field field, int from, int to, Sink sink) {
+        Tokens tokens = article.text().tokens();
+        WordEntries words = article.table();
+        // Several passes split by one table, and would otherwise discard each other's cached rows.
+        words.use(field, splitsWords ? table : this);
+        for (int t = from, next; t < to; t = next) {
+            next = t + 1;
+            if (isWord(tokens.kind(t))) {
+                long range = listedRange(article, field, t);
+                for (int i = (int) (range >>> Integer.SIZE) - 1; i < (int) range; i++) {
+                    sink.accept(words.listedRow(i), tokens.start(t), tokens.end(t));
+                }
+            } else {
+                while (next < to && !isWord(tokens.kind(next))) {
+                    next++;
+                }
+                split(article.text().chars(), tokens, t, next, sink);
+            }
+        }
+    }
+
+    /** Returns the start of a word's listed rows plus 1 in the high half, and their end in the low half. */
+    private long listedRange(ArticleEntries article, WordEntries.Field field, int token) {
+        WordEntries words = article.table();
+        int entry = article.entries()[token];
+        if (words.get(entry, field) == WordEntries.UNKNOWN) {
+            long first = words.listedRows();
+            ArticleText text = article.text();
+            split(text.chars(), text.tokens(), token, token + 1, (row, start, end) -> words.listRow(row));
+            words.set(entry, field, (first + 1) << Integer.SIZE | words.listedRows());
+        }
+        return words.get(entry, field);
+    }
+
+    private static boolean isWord(TokenKind kind) {
+        return kind == TokenKind.WORD || kind == TokenKind.HANGUL;
+    }
+
+    /**
+     * Lists the words of a text that contain an entry. In Chinese and Japanese, each entry is a word.
+     *
+     * @param text the text
+     * @return the folded words in order, once for each of their entries
+     */
+    public List<String> words(String text) {
+        char[] chars = Tokenizer.fold(text).toCharArray();
+        Tokens tokens = new Tokens();
+        Tokenizer.standard().tokenize(chars, 0, Tokenizer.normalize(chars, 0, chars.length), tokens);
+        List<String> words = new ArrayList<>();
+        split(chars, tokens, 0, tokens.size(), (row, start, end) -> words.add(new String(chars, start, end - start)));
+        return words;
+    }
+
+    /** Returns whether tokens of a kind belong to a script that is written without spaces. */
+    static boolean isUnspaced(TokenKind kind) {
+        return kind == TokenKind.IDEOGRAPH || kind == TokenKind.HIRAGANA || kind == TokenKind.KATAKANA;
+    }
+
+    private void match(char[] chars, int start, int end, boolean word, Sink sink) {
+        boolean atWordStart = word;
+        for (int at = start; at < end; ) {
+            int stop = Math.min(end, at + (word ? MAX_LENGTH : MAX_UNSPACED_LENGTH));
+            int row = -1;
+            for (; stop > at; stop--) {
+                long hash = Tokenizer.hash(chars, at, stop);
+                row = table.row(atWordStart ? hash : FeatureKeys.mix(hash, INSIDE_WORD));
+                if (row >= 0) {
+                    sink.accept(row, word ? start : at, word ? end : stop);
+                    break;
+                }
+            }
+            // A new word starts after a character without an entry: l'Ukraine, NATO’nun
+            atWordStart = word && row < 0;
+            at = row < 0 ? at + 1 : stop;
+        }
+    }
+}
