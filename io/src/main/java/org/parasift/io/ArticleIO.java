@@ -11,9 +11,6 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.WebPage;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.internal.data.Notices;
-import org.parasift.io.internal.data.RecordOptions;
-import org.parasift.io.internal.data.WrittenText;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
@@ -24,8 +21,6 @@ import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.io.internal.write.PredictionUnit;
 import org.parasift.io.internal.write.TitledPredictions;
-import org.parasift.text.Article;
-import org.parasift.text.ParagraphSplitter;
 
 /**
  * Reads and writes articles in every supported format. This is the entry point of {@code parasift-io}.
@@ -47,8 +42,6 @@ import org.parasift.text.ParagraphSplitter;
  * <p>All methods are thread-safe, but each {@link InputDocuments} is for one thread.
  */
 public final class ArticleIO {
-    private static final RecordOptions VALUES = ReadSettings.DEFAULT.ofRecords("value", true);
-
     private ArticleIO() {}
 
     /**
@@ -74,16 +67,6 @@ public final class ArticleIO {
         HtmlText.Parsed parsed = HtmlText.parsePage("", html, notice -> {}, true);
         String address = url.isEmpty() ? parsed.page().metadata().url() : url;
         return parsed.outline().orElseThrow().toMarkdown(cleaner.clean(parsed.page()), address);
-    }
-
-    /**
-     * Interprets a string as the readers interpret a table cell or JSON field.
-     *
-     * @param value plain text, HTML, or a list of paragraphs in JSON or Python syntax
-     * @return an article with an empty id; its offsets refer to the extracted text
-     */
-    public static Article fromValue(String value) {
-        return ParagraphSplitter.split("", new WrittenText(VALUES, new Notices()).of(value, 0));
     }
 
     /**

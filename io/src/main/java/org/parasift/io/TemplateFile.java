@@ -30,6 +30,7 @@ import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TextDecoder;
+import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.write.Csv;
 
 /**
@@ -131,7 +132,7 @@ public final class TemplateFile {
             doubts.lines().forEach(warnings);
             return SiteTemplates.of(templates);
         } catch (MalformedDataException e) {
-            throw InvalidInputException.in(name, withoutOptionHint(e));
+            throw InputFiles.invalid(name, withoutOptionHint(e));
         }
     }
 

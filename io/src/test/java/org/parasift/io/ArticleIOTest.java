@@ -23,6 +23,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.data.Charsets;
+import org.parasift.io.internal.document.FieldValues;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 
@@ -133,7 +134,7 @@ class ArticleIOTest {
 
     @Test
     void anEmbeddedPostDoesNotFuseLines() {
-        assertThat(ArticleIO.fromValue("One.\n\nTwo.\n<blockquote><p>A\npost</p></blockquote>")
+        assertThat(FieldValues.article("One.\n\nTwo.\n<blockquote><p>A\npost</p></blockquote>")
                         .text())
                 .isEqualTo("One.\n\nTwo.\n\nA post\n");
     }

@@ -32,10 +32,10 @@ import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.data.WrittenText;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
-import org.parasift.io.internal.read.PageOrigins;
 
 /**
  * Classifies rows that Spark has read, each as a separate text. Columns and values are interpreted as in a table, or as in JSON
@@ -196,12 +196,11 @@ final class ParquetRows implements Serializable {
             return new InputDocument.Failed(name, where + ": " + wrong);
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
-        InputDocument.Origin origin = new InputDocument.Origin(
-                        file, folder, Format.PARQUET, false, "", Optional.empty())
+        Origin origin = new Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
                 .withRows(List.of(members(row, column, nested.path())), List.of());
         String text = texts.of(value, line);
-        InputDocument.Origin marked = markup.takePage(name, value)
-                .map(page -> PageOrigins.withPage(origin, page))
+        Origin marked = markup.takePage(name, value)
+                .map(origin::withPage)
                 .orElseGet(() -> options.markdown()
                         ? origin.withStructureIn(name, value, text)
                         : origin.withPageIn(name, value));

@@ -16,6 +16,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.JsonRecords;
 
@@ -65,7 +66,7 @@ final class RecordRows {
     /** Returns a record's JSON object, or null. For a failed record, it is recovered from the bytes if possible. */
     private static @Nullable String members(InputDocument document) {
         if (document instanceof InputDocument.Text text) {
-            InputDocument.Origin origin = text.origin();
+            Origin origin = text.origin();
             if (!origin.paragraphs().isEmpty()) {
                 return JsonRecords.ofParagraphs(origin.rows());
             }

@@ -28,8 +28,8 @@ import org.parasift.classify.PageMetadata;
 import org.parasift.classify.Topic;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.text.site.ArticleSite;
-import org.parasift.io.ArticleIO;
 import org.parasift.io.internal.data.Site;
+import org.parasift.io.internal.document.FieldValues;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markdown.Outline;
@@ -191,7 +191,7 @@ record RowClassifier(ArticleCleaner cleaner, boolean withSpans, boolean markdown
             HtmlText.Parsed parsed = HtmlText.parsePage("", value, notice -> {}, markdown);
             return new Cleaned(cleaner.clean(parsed.page()), Optional.of(parsed.page()), parsed.outline());
         }
-        Article article = ArticleIO.fromValue(value);
+        Article article = FieldValues.article(value);
         Optional<Outline> outline = markdown ? HtmlText.outlineOfFragment(value, article.text()) : Optional.empty();
         return new Cleaned(cleaner.clean(article), Optional.empty(), outline);
     }

@@ -9,6 +9,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
 
@@ -51,7 +52,7 @@ public final class ArticleOutcomes {
 
     /** Notes a web page that loses many articles because it is read as one. Call it in input order. */
     public synchronized void checkPage(InputDocument.Text text, CleanedArticle result) {
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         if (origin.markup()
                 .filter(page -> page.article().equals(result.original()) && page.losesArticles(result::isRemoved))
                 .isPresent()) {

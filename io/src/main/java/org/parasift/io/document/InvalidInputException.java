@@ -1,15 +1,13 @@
 package org.parasift.io.document;
 
-import org.parasift.io.internal.data.MalformedDataException;
-
 /** Reports input that cannot be read. The message names the file, the line if there is one, the value and the cause. */
 public final class InvalidInputException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
+    private static final long serialVersionUID = 2L;
 
     /** The file name. */
     private final String file;
-    /** The line number and description. */
-    private final MalformedDataException problem;
+    /** The line number. */
+    private final long line;
 
     /**
      * Creates an exception for an unexpected value.
@@ -20,24 +18,20 @@ public final class InvalidInputException extends RuntimeException {
      * @param expected what was expected
      */
     public InvalidInputException(String file, long line, String value, String expected) {
-        this(file, new MalformedDataException(line, value, expected));
-    }
-
-    private InvalidInputException(String file, MalformedDataException problem) {
-        super(file + (problem.line() > 0 ? ":" + problem.line() : "") + ": " + problem.getMessage(), problem);
-        this.file = file;
-        this.problem = problem;
+        this(file, line, value + " (expected " + expected + ")");
     }
 
     /**
-     * Attaches a file name to a problem found by a parser.
+     * Creates an exception with a description of the problem.
      *
      * @param file the file name
-     * @param problem the problem
-     * @return the exception to throw
+     * @param line the line, counted from 1, or 0 for the whole file
+     * @param problem what is wrong, without the place
      */
-    public static InvalidInputException in(String file, MalformedDataException problem) {
-        return new InvalidInputException(file, problem);
+    public InvalidInputException(String file, long line, String problem) {
+        super(file + (line > 0 ? ":" + line : "") + ": " + problem);
+        this.file = file;
+        this.line = line;
     }
 
     /** {@return the name of the file that could not be read, as the caller gave it} */
@@ -45,8 +39,8 @@ public final class InvalidInputException extends RuntimeException {
         return file;
     }
 
-    /** {@return the cause: the line number and the description, without the file name} */
-    public MalformedDataException problem() {
-        return problem;
+    /** {@return the line, counted from 1, or 0 if the problem concerns the whole file} */
+    public long line() {
+        return line;
     }
 }

@@ -29,6 +29,7 @@ import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.text.SeveralLabels;
@@ -213,7 +214,7 @@ final class LabelledRows {
 
     /** Finds the title and site of the last record with the code that cleaning uses. */
     private Example.Metadata metadata(String id, DataReader reader, Optional<JsonObject> json) {
-        InputDocument.Origin origin = new InputDocument.Origin(file, "", Format.CSV, false, "", json)
+        Origin origin = new Origin(file, "", Format.CSV, false, "", json)
                 .withRows(reader.row().stream().toList(), List.of());
         InputDocument.Text document = new InputDocument.Text(id, NO_TEXT, origin);
         ArticleSite site = ArticleSite.of(document.templateSiteSupplier());

@@ -3,6 +3,7 @@ package org.parasift.cli.command.cleaning;
 import java.util.List;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
 
@@ -23,7 +24,7 @@ final class SplitRows {
 
     /** Rows that are already the paragraphs of an article are joined, not split. */
     private static boolean isRow(InputDocument.Text text) {
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         return origin.paragraphs().isEmpty()
                 && (origin.json().isPresent() || !origin.rows().isEmpty());
     }

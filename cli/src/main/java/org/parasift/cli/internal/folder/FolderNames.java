@@ -11,6 +11,7 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 
@@ -66,7 +67,7 @@ public final class FolderNames {
         return Files.isRegularFile(file) && OverwriteGuard.same(file, source);
     }
 
-    private Optional<String> obstacle(InputDocument.Origin origin) {
+    private Optional<String> obstacle(Origin origin) {
         if (InPlaceCleaning.isConverted(origin.file(), format) || !InPlaceCleaning.isOwnFormat(origin, format)) {
             return Optional.of(InPlaceCleaning.OTHER_FORMAT); // without reading the file again
         }

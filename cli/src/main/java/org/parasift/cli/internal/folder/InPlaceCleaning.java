@@ -14,6 +14,7 @@ import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 
@@ -90,7 +91,7 @@ public final class InPlaceCleaning {
     }
 
     /** Returns whether a record is written in the format that it was read in. */
-    static boolean isOwnFormat(InputDocument.Origin origin, OutputFormat to) {
+    static boolean isOwnFormat(Origin origin, OutputFormat to) {
         return switch (to) {
             case CSV -> origin.format() == Format.CSV;
             case TSV -> origin.format() == Format.TSV;
@@ -103,7 +104,7 @@ public final class InPlaceCleaning {
         };
     }
 
-    private static boolean isJsonAfter(InputDocument.Origin origin, Predicate<String> before) {
+    private static boolean isJsonAfter(Origin origin, Predicate<String> before) {
         return origin.format() == Format.JSONL
                 && origin.json()
                         .or(() -> origin.rows().stream().findFirst().flatMap(TableRow::json))

@@ -12,10 +12,10 @@ import java.util.Locale;
 import java.util.Set;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
-import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.internal.read.InputFiles;
 
 /** Distinguishes the results of an earlier run from other files, in an output folder that has no record of a run. */
 final class UnrecordedResults {
@@ -76,6 +76,6 @@ final class UnrecordedResults {
     }
 
     private static boolean isDocumentation(String name) {
-        return InputDocuments.isIgnored(Format.withoutSuffix(name).toUpperCase(Locale.ROOT));
+        return InputDocuments.isIgnored(InputFiles.withoutSuffix(name).toUpperCase(Locale.ROOT));
     }
 }

@@ -16,6 +16,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.io.internal.binary.TemporaryFile;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.train.corpus.InputException;
 
@@ -115,7 +116,7 @@ public final class InputReadings implements Closeable {
             InputDocument.Failed failed = (InputDocument.Failed) document;
             return RECORD_BYTES + 2L * failed.source().length() + bytes(failed.rows());
         }
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         long article = 2L * text.article().text().length()
                 + (long) OBJECT_BYTES * text.article().paragraphs().size();
         long json = origin.json()

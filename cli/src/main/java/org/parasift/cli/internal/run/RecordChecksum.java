@@ -8,6 +8,7 @@ import java.util.zip.CRC32C;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 
 /** Sums up what a record's result depends on, so that {@code --resume} notices a changed input. */
 public final class RecordChecksum {
@@ -26,7 +27,7 @@ public final class RecordChecksum {
     }
 
     private void add(InputDocument.Text text) {
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         if (origin.json().isPresent()) {
             add(origin.json().get().line());
         } else {

@@ -6,12 +6,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.text.ParagraphSplitter;
 
 class DocumentRunTest {
     @Test
     void aRepeatedArticleThatExhaustsTheHeapHasNoResult() {
-        var origin = new InputDocument.Origin("a.txt", "", Format.TEXT, false, "", Optional.empty());
+        var origin = new Origin("a.txt", "", Format.TEXT, false, "", Optional.empty());
         var article = new InputDocument.Text("a", ParagraphSplitter.split("a", "The envoys met."), origin);
         assertThat(DocumentRun.repeat(article, InputDocument.Text::id)).contains("a");
         Optional<String> result = DocumentRun.repeat(article, text -> {

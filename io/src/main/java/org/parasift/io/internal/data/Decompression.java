@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -43,7 +44,19 @@ public final class Decompression {
 
     private static final Pattern BZIP2_START = Pattern.compile("BZh[1-9]1");
 
+    private static final List<String> SUFFIXES = List.of(".gz", ".zst", ".xz", ".br");
+
     private Decompression() {}
+
+    /** Removes the suffix of a supported compression format from a file name. */
+    public static String withoutSuffix(String name) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return SUFFIXES.stream()
+                .filter(lower::endsWith)
+                .findFirst()
+                .map(suffix -> name.substring(0, name.length() - suffix.length()))
+                .orElse(name);
+    }
 
     /** Compression formats that are detected from the first bytes. */
     private enum Kind {

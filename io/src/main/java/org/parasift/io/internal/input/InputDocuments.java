@@ -235,7 +235,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         } catch (InvalidInputException | IOException e) {
             return failed(e);
         } catch (MalformedDataException e) {
-            return failed(InvalidInputException.in(InputFiles.shown(source.name()), e));
+            return failed(InputFiles.invalid(InputFiles.shown(source.name()), e));
         } catch (UncheckedIOException e) {
             return failed(Objects.requireNonNull(e.getCause()));
         }

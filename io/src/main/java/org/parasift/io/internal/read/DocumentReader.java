@@ -13,6 +13,7 @@ import org.parasift.io.internal.data.RecordOptions;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.MarkupSource;
 
@@ -43,8 +44,8 @@ public abstract class DocumentReader implements Closeable {
     public abstract @Nullable InputDocument next() throws IOException;
 
     /** Returns the origin of an article in this file that is not a JSON object. */
-    InputDocument.Origin origin(Format format) {
-        return new InputDocument.Origin(name, "", format, false, "", Optional.empty());
+    Origin origin(Format format) {
+        return new Origin(name, "", format, false, "", Optional.empty());
     }
 
     /**
@@ -57,7 +58,7 @@ public abstract class DocumentReader implements Closeable {
         try {
             return decoder.decodeFile(bytes, options.encoding());
         } catch (MalformedDataException e) {
-            throw InvalidInputException.in(where, e);
+            throw InputFiles.invalid(where, e);
         }
     }
 

@@ -24,6 +24,7 @@ import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.EmbeddedHtml;
 import org.parasift.io.internal.markup.MimeMessage;
@@ -105,7 +106,7 @@ final class FileArticles extends DocumentReader {
                 }
             });
             columns.put("text", article.text());
-            InputDocument.Origin origin = origin(format).withRows(List.of(TableRow.of(columns)), List.of());
+            Origin origin = origin(format).withRows(List.of(TableRow.of(columns)), List.of());
             if (options.markdown() && !article.html().isEmpty()) {
                 // Empty paragraphs separate the parts, and mark the whole as HTML.
                 String fragment = "<p></p>" + String.join("<p></p>", article.html()) + "<p></p>";
@@ -186,14 +187,14 @@ final class FileArticles extends DocumentReader {
         hasExported = true;
         int number = documents.size() + 1;
         String id = folder + InputFiles.fileName(name) + ":" + number;
-        InputDocument.Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
+        Origin origin = origin(format).withRows(List.of(TableRow.of(article.columns(id))), List.of());
         if (options.markdown() && !article.html().isEmpty() && !article.text().isBlank()) {
             origin = origin.withStructureIn(id, article.html(), article.text());
         }
         String where = InputFiles.shown(name) + ": article " + number;
         // A failed record would lose the headline of an article that has nothing else.
         String text = article.text().isBlank() ? article.title() + "\n" : article.text();
-        origin = PageOrigins.withExported(origin, id, text, article);
+        origin = origin.withExported(id, text, article);
         documents.add(
                 options.emptyRows() && article.text().isBlank()
                         ? new InputDocument.Text(id, ParagraphSplitter.split(id, ""), origin)
@@ -213,7 +214,7 @@ final class FileArticles extends DocumentReader {
             String id = id(i, pieces.size());
             String piece = pieces.get(i);
             boolean mark = decoder.byteOrderMark() && i == 0;
-            InputDocument.Origin origin = new InputDocument.Origin(name, "", format, mark, encoding, Optional.empty());
+            Origin origin = new Origin(name, "", format, mark, encoding, Optional.empty());
             String plain = verbatim ? piece : withoutHtml.apply(piece);
             if (!plain.equals(piece)) {
                 warn("HTML converted to text (--from text keeps it)");
@@ -232,7 +233,7 @@ final class FileArticles extends DocumentReader {
                 origin = origin.withRows(List.of(row), List.of());
             }
             if (!articles.isEmpty()) {
-                origin = PageOrigins.withExported(origin, id, plain, articles.get(i));
+                origin = origin.withExported(id, plain, articles.get(i));
             }
             add(id, plain, origin);
             // Only the first piece has a byte order mark.
@@ -261,7 +262,7 @@ final class FileArticles extends DocumentReader {
         return InputFiles.id(name) + (count == 1 ? "" : ":" + (index + 1));
     }
 
-    private void add(String id, String text, InputDocument.Origin origin) {
+    private void add(String id, String text, Origin origin) {
         if (skipsEmpty && text.isBlank()) {
             notices.skip("an empty Word file", "", InputFiles.shown(name));
             return;

@@ -52,6 +52,10 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                     + "|CONTRIBUT(ING|ORS)|CHANGE(S|LOG)|INSTALL|SECURITY|CODE_OF_CONDUCT|MANIFEST|LABELS)(\\.md)?");
 
     private static final Pattern RTF_SUFFIX = Pattern.compile("(?i)\\.rtf(\\.(gz|zst|xz|br))?$");
+
+    /** Tables in a folder usually hold labels, so they are read only if they or their format are named. */
+    private static final Set<Format> READ_BY_NAME = Set.of(Format.CSV, Format.TSV, Format.LINES, Format.XLSX);
+
     private static final Pattern SUFFIX = Pattern.compile("\\.(?![0-9]+$)[A-Za-z0-9~]{1,8}$");
 
     private final Path folder;
@@ -244,7 +248,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
             return hasNoSuffix(name);
         }
         boolean text = format.get() == Format.TEXT && asked.equals(Optional.of(Format.LINES));
-        return asked.isEmpty() ? format.get().inFolders() : format.equals(asked) || text;
+        return asked.isEmpty() ? !READ_BY_NAME.contains(format.get()) : format.equals(asked) || text;
     }
 
     /** Keeps an unreadable file, which fails when it is opened, and skips a link to an enclosing folder. */

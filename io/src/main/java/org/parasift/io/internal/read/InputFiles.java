@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.data.MalformedDataException;
 
 /** Opens and names files and standard input. */
 public final class InputFiles {
@@ -21,7 +25,25 @@ public final class InputFiles {
 
     /** Returns the id of a file's record: its name without folders and suffixes. */
     public static String id(String name) {
-        return Format.withoutSuffix(fileName(name));
+        return withoutSuffix(fileName(name));
+    }
+
+    /** Removes the format and compression suffixes from a file name. */
+    public static String withoutSuffix(String file) {
+        String bare = Decompression.withoutSuffix(file);
+        for (Format format : Format.values()) {
+            for (String suffix : format.suffixes()) {
+                if (bare.toLowerCase(Locale.ROOT).endsWith(suffix) && bare.length() > suffix.length()) {
+                    return bare.substring(0, bare.length() - suffix.length());
+                }
+            }
+        }
+        return bare;
+    }
+
+    /** Attaches a file name to a problem that a parser has found. */
+    public static InvalidInputException invalid(String file, MalformedDataException problem) {
+        return new InvalidInputException(file, problem.line(), String.valueOf(problem.getMessage()));
     }
 
     static String fileName(String name) {

@@ -82,7 +82,7 @@ public final class LineCursor {
             try {
                 decoded = decoder.decode(batch.bytes(), start, end, 0);
             } catch (MalformedDataException e) {
-                throw InvalidInputException.in(batch.name() + ":" + line, e);
+                throw InputFiles.invalid(batch.name() + ":" + line, e);
             }
         }
         return ParagraphSplitter.trim(decoded);

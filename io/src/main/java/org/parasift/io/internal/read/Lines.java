@@ -11,6 +11,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 
 /** Reads each line as an article of one paragraph; see {@link LabelledLines}. A malformed line becomes a failed record, and by default so does a blank one. */
@@ -47,10 +48,10 @@ final class Lines extends DocumentReader {
         }
     }
 
-    private InputDocument.Origin origin(String text, byte[] source) {
+    private Origin origin(String text, byte[] source) {
         boolean isUsual = Arrays.equals(source, (text + "\n").getBytes(StandardCharsets.UTF_8));
         String line = isUsual ? "" : Base64.getEncoder().encodeToString(source);
-        return new InputDocument.Origin(
+        return new Origin(
                 name,
                 "",
                 Format.LINES,

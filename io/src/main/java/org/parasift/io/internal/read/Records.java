@@ -25,6 +25,7 @@ import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.markup.FieldMarkup;
 import org.parasift.text.Article;
@@ -182,7 +183,7 @@ final class Records extends DocumentReader {
             String named = record.text(Field.ID).isBlank() ? "" : "; its id is " + MalformedDataException.quote(id);
             return new InputDocument.Failed(id, where + ": " + record.wrong() + named, record.source(), rows);
         }
-        InputDocument.Origin origin = origin(record.json(), rows, List.of());
+        Origin origin = origin(record.json(), rows, List.of());
         String text = record.text(Field.TEXT);
         if (options.emptyRows()
                 && (!rows.isEmpty() || record.json().isPresent())
@@ -192,8 +193,8 @@ final class Records extends DocumentReader {
         if (options.wholeRecords() && !options.whole() && text.strip().lines().count() > 1) {
             notices.add("several lines classified as one text, as in training", where);
         }
-        InputDocument.Origin marked = markup.takePage(id, origin.value())
-                .map(page -> PageOrigins.withPage(origin, page))
+        Origin marked = markup.takePage(id, origin.value())
+                .map(origin::withPage)
                 .orElseGet(() -> options.markdown() ? origin.withStructureIn(id, origin.value(), text) : origin);
         InputDocument document = InputDocument.of(id, text, options.whole() || options.wholeRecords(), where, marked);
         return document instanceof InputDocument.Failed failure
@@ -210,14 +211,14 @@ final class Records extends DocumentReader {
         return reader.charset().canEncode() ? reader.charset() : StandardCharsets.UTF_8;
     }
 
-    private InputDocument.Origin origin(Optional<JsonObject> json, List<TableRow> rows, List<Integer> paragraphs) {
+    private Origin origin(Optional<JsonObject> json, List<TableRow> rows, List<Integer> paragraphs) {
         // The charset matters only if the record's bytes can be restored.
         boolean restorable =
                 json.isPresent() || (!rows.isEmpty() && !rows.get(0).source().isEmpty());
         String encoding = restorable && !charset().equals(StandardCharsets.UTF_8)
                 ? charset().name()
                 : "";
-        return new InputDocument.Origin(name, "", format, false, encoding, json, rows, paragraphs, Optional.empty());
+        return new Origin(name, "", format, false, encoding, json).withRows(rows, paragraphs);
     }
 
     private InputDocument article(ArticleRows.Rows rows) {

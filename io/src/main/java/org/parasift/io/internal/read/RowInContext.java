@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.text.Article;
 
 /**
@@ -16,15 +17,14 @@ import org.parasift.text.Article;
 public record RowInContext(InputDocument.Text row, InputDocument.Text article, int paragraph) {
     /** Reverses {@link #toDocument}. Returns empty for a separate text. */
     public static Optional<RowInContext> of(InputDocument.Text text) {
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         if (origin.paragraphs().isEmpty()) {
             return Optional.empty();
         }
         Article article = text.article();
         int paragraph = origin.paragraphs().get(1);
-        InputDocument.Origin own = origin.withRows(origin.rows().subList(1, 2), List.of());
-        InputDocument.Origin first = new InputDocument.Origin(
-                        origin.file(), "", origin.format(), false, "", Optional.empty())
+        Origin own = origin.withRows(origin.rows().subList(1, 2), List.of());
+        Origin first = new Origin(origin.file(), "", origin.format(), false, "", Optional.empty())
                 .withRows(origin.rows().subList(0, 1), List.of());
         return Optional.of(new RowInContext(
                 new InputDocument.Text(text.id(), Article.of(text.id(), List.of(article.text(paragraph))), own),

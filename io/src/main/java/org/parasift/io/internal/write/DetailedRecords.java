@@ -14,6 +14,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.write.PredictionUnit.Row;
 import org.parasift.text.Paragraph;
@@ -70,7 +71,7 @@ public record DetailedRecords(String dropLabel) {
     }
 
     private static boolean hasField(InputDocument.Text document, String text) {
-        InputDocument.Origin origin = document.origin();
+        Origin origin = document.origin();
         if (origin.rows().size() == 1) {
             int column = origin.rows().get(0).header().text();
             return column >= 0 && origin.rows().get(0).cell(column).equals(text);

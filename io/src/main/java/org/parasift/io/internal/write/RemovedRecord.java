@@ -16,6 +16,7 @@ import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /**
@@ -57,7 +58,7 @@ public final class RemovedRecord {
      * @param asJson whether it was written as JSONL
      */
     public static String line(InputDocument.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         boolean plain = isPlain(text);
         // Text output of a table or of JSON restores the texts only, in UTF-8.
         JsonWriter line = spans(text, spans, kept, file, asJson || plain ? origin.encoding() : "");
@@ -183,7 +184,7 @@ public final class RemovedRecord {
 
     /** Returns the bytes that restoring an article must produce. */
     static byte[] source(InputDocument.Text text) {
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         if (!origin.line().isEmpty()) {
             return Base64.getDecoder().decode(origin.line());
         }
@@ -237,7 +238,7 @@ public final class RemovedRecord {
 
     /** Returns the failure of an article that was read, with the rows and bytes that tables and the log pass through. */
     public static InputDocument.Failed asFailure(InputDocument.Text text, String reason) {
-        InputDocument.Origin origin = text.origin();
+        Origin origin = text.origin();
         boolean isLine = origin.json().isPresent() || origin.format() == Format.LINES;
         String source = isLine ? Base64.getEncoder().encodeToString(source(text)) : "";
         return new InputDocument.Failed(text.id(), reason, source, origin.rows());

@@ -1,0 +1,54 @@
+package org.parasift.io.internal.document;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.WebPage;
+import org.parasift.io.document.Format;
+import org.parasift.io.internal.press.PressExports;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
+
+/** Supplies a record's site, title and markup to a classifier, and the body and subheadings of an exported article. */
+record ClassifierSetup(String id, Article article, Origin origin) {
+    /** Returns a classifier for this article. */
+    ParagraphClassifier configure(ParagraphClassifier classifier) {
+        DocumentFields fields = new DocumentFields(id, origin);
+        Supplier<String> site = classifier.model().templates().isEmpty() ? fields::site : fields.templateSiteSupplier();
+        ParagraphClassifier own = classifier.forSite(site).withTitle(fields::title);
+        if (origin.format() == Format.LINES && isPartOfLine()) {
+            return own.forExport(article, article.paragraphs()); // the layout rules must not see the labels either
+        }
+        if (origin.isExport() && origin.hasPageOf(article)) {
+            List<Paragraph> body = isFromTextExport() ? linesForModel() : article.paragraphs();
+            return own.forExportedPage(origin.page().orElseThrow(), body);
+        }
+        if (origin.isExport() && origin.format() != Format.TEXT && origin.page().isPresent()) {
+            // The article is divided in another way, so the page supplies only the header for phrase rules.
+            WebPage page = origin.page().get();
+            return own.forExportedPage(page, page.article().paragraphs());
+        }
+        return isFromTextExport()
+                ? own.forExport(article, linesForModel())
+                : origin.markup().map(own::forPage).orElse(own);
+    }
+
+    /** Returns whether the only paragraph is less than the text, as in a line with fastText's labels. */
+    private boolean isPartOfLine() {
+        return article.paragraphs().size() == 1
+                && article.paragraphs().get(0).length() < article.text().length();
+    }
+
+    /** The only article of a file has no number in its id. It is cleaned like any text, so it keeps its headline. */
+    private List<Paragraph> linesForModel() {
+        return id.matches("(?s).*:\\d+") ? PressExports.bodyIn(article.text()) : PressExports.storyIn(article.text());
+    }
+
+    /** Such an article still has the database's fields. A caller may have divided it into other paragraphs. */
+    private boolean isFromTextExport() {
+        return origin.format() == Format.TEXT
+                && origin.isExport()
+                && article.equals(ParagraphSplitter.split(article.id(), origin.value()));
+    }
+}
