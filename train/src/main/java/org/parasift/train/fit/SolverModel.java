@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.parasift.classify.Link;
@@ -59,8 +60,35 @@ public final class SolverModel extends Model<Label> {
         this.features = features;
     }
 
-    public LinearFit fit() {
-        return fit;
+    /** {@return the labels, sorted; the index of a label selects its weights} */
+    public List<String> labels() {
+        return labels;
+    }
+
+    /**
+     * Returns the weight of a feature. The score of a label is its {@link #bias} plus the weighted sum of the features.
+     *
+     * @param feature an ID of the {@linkplain #getFeatureIDMap feature map}
+     * @param label an index into {@link #labels}
+     * @return the weight
+     */
+    public double weight(int feature, int label) {
+        return fit.weight(Objects.checkIndex(feature, fit.columns()), Objects.checkIndex(label, fit.labels()));
+    }
+
+    /**
+     * Returns the score of a label for an example without features.
+     *
+     * @param label an index into {@link #labels}
+     * @return the bias
+     */
+    public double bias(int label) {
+        return fit.weight(fit.columns(), Objects.checkIndex(label, fit.labels()));
+    }
+
+    /** {@return whether scores become probabilities by softmax, rather than by normalized logistic functions} */
+    public boolean isMultinomial() {
+        return fit.link() == Link.SOFTMAX;
     }
 
     @Override
@@ -138,7 +166,7 @@ public final class SolverModel extends Model<Label> {
                 weights.set(l, id, fit.weight(id, l));
             }
         }
-        VectorNormalizer link = fit.link() == Link.SOFTMAX ? new ExpNormalizer() : new SigmoidNormalizer();
+        VectorNormalizer link = isMultinomial() ? new ExpNormalizer() : new SigmoidNormalizer();
         ModelDataCarrier<Label> metadata =
                 new ModelDataCarrier<>(name, provenance, ids, outputIDInfo, true, provenance.getTribuoVersion());
         return ModelProto.newBuilder()
@@ -155,6 +183,10 @@ public final class SolverModel extends Model<Label> {
     /**
      * Restores a serialized model. Tribuo calls this method from {@link Model#deserialize}.
      *
+     * @param version the version of the serialized form
+     * @param className the name of this class
+     * @param message the serialized model
+     * @return the model
      * @throws InvalidProtocolBufferException if the message is malformed
      */
     public static SolverModel deserializeFromProto(int version, String className, Any message)

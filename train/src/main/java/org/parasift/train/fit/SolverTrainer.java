@@ -6,15 +6,11 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.parasift.train.internal.solver.FeatureMatrix;
-import org.parasift.train.internal.solver.LibLinearTrainer;
+import org.parasift.train.internal.solver.LibLinearProblem;
 import org.parasift.train.internal.solver.LinearFit;
 import org.parasift.train.internal.solver.LogisticTrainer;
 import org.parasift.train.internal.solver.NaiveBayesTrainer;
-import org.parasift.train.internal.solver.OneVsRest;
-import org.parasift.train.internal.solver.PlattScaledTrainer;
-import org.parasift.train.internal.solver.SolverMatrix;
 import org.parasift.train.internal.tribuo.MatrixDataset;
 import org.tribuo.Dataset;
 import org.tribuo.ImmutableFeatureMap;
@@ -33,7 +29,9 @@ import org.tribuo.provenance.impl.TrainerProvenanceImpl;
  * </pre>
  */
 public final class SolverTrainer implements Trainer<Label> {
-    @Config(description = "The solver and its settings, as in --trainer: logistic, liblinear or naive-bayes.")
+    @Config(
+            description =
+                    "The solver and its settings, as TrainerSpec.parse reads them: logistic, liblinear or naive-bayes.")
     private String solver = TrainerSpec.USUAL.toString();
 
     @Config(description = "The random seed.")
@@ -41,27 +39,20 @@ public final class SolverTrainer implements Trainer<Label> {
 
     private int invocations;
 
-    /** The packed features of every data set that this trainer will see, or null for an ordinary trainer. */
-    private @Nullable SolverMatrix sharedFeatures;
-
     /** Creates a trainer for logistic regression with the default settings. */
     public SolverTrainer() {}
 
-    /** Creates a trainer. Throws {@link IllegalArgumentException} if {@code solver} is a {@link TrainerSpec.Configured}. */
+    /**
+     * Creates a trainer for a built-in solver.
+     *
+     * @param solver the solver and its settings
+     * @param seed the random seed
+     * @throws IllegalArgumentException if the solver is a {@link TrainerSpec.Configured}
+     */
     public SolverTrainer(TrainerSpec solver, long seed) {
         this.solver = solver.toString();
         this.seed = seed;
         postConfig();
-    }
-
-    /**
-     * Creates a trainer for many data sets that have the same features and different labels. An SVM then gives raw
-     * margins, because the caller calibrates all its models together.
-     */
-    public static SolverTrainer sharing(SolverMatrix features, TrainerSpec solver, long seed) {
-        SolverTrainer trainer = new SolverTrainer(solver, seed);
-        trainer.sharedFeatures = features;
-        return trainer;
     }
 
     @Override
@@ -85,7 +76,7 @@ public final class SolverTrainer implements Trainer<Label> {
             trainer = getProvenance();
             invocations++;
         }
-        LinearFit fit = solve(TrainerSpec.parse(solver), MatrixDataset.matrixOf(examples));
+        LinearFit fit = solve(TrainerSpec.parse(solver), examples);
         ModelProvenance provenance = new ModelProvenance(
                 SolverModel.class.getName(),
                 OffsetDateTime.now(ZoneOffset.UTC),
@@ -104,22 +95,23 @@ public final class SolverTrainer implements Trainer<Label> {
         return () -> features;
     }
 
-    private LinearFit solve(TrainerSpec spec, FeatureMatrix rows) {
+    private LinearFit solve(TrainerSpec spec, Dataset<Label> examples) {
+        FeatureMatrix rows = MatrixDataset.matrixOf(examples);
         if (spec instanceof TrainerSpec.Logistic logistic) {
-            return LogisticTrainer.train(logistic, rows, seed);
+            return LogisticTrainer.train(rows, logistic.epochs(), logistic.rate(), logistic.epsilon(), seed);
         }
         if (spec instanceof TrainerSpec.NaiveBayes bayes) {
-            return NaiveBayesTrainer.train(bayes, rows);
+            return NaiveBayesTrainer.train(rows, bayes.alpha());
         }
-        TrainerSpec.LibLinear problem = (TrainerSpec.LibLinear) spec;
-        if (problem.loss() == TrainerSpec.LibLinear.Loss.SVM && sharedFeatures == null) {
-            return new PlattScaledTrainer(problem, rows, seed).train();
+        if (spec instanceof TrainerSpec.LibLinear linear) {
+            boolean svm = linear.loss() == TrainerSpec.LibLinear.Loss.SVM;
+            LibLinearProblem problem = new LibLinearProblem(svm, linear.cost(), linear.eps(), linear.balanced());
+            // Multi-label training shares the features, and calibrates the margins of all its models together.
+            return MatrixDataset.sharedFeatures(examples)
+                    .map(packed -> problem.margins(rows, packed, seed))
+                    .orElseGet(() -> problem.solve(rows, seed));
         }
-        SolverMatrix packed = sharedFeatures == null ? new SolverMatrix(rows) : sharedFeatures;
-        return new OneVsRest(rows, packed, problem, seed)
-                .solve()
-                .map(OneVsRest.Solved::fit)
-                .orElseGet(() -> LibLinearTrainer.train(problem, rows, seed));
+        throw new IllegalStateException("no solver for " + spec);
     }
 
     @Override

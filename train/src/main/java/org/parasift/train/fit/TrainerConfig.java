@@ -38,43 +38,54 @@ import org.tribuo.provenance.TrainerProvenance;
  */
 public final class TrainerConfig {
     private static final String DEFAULT_NAME = "trainer";
-    private static final int MAX_ITERATIONS = 100;
-    private static final double TOLERANCE = 1e-3;
 
     /** Held here because {@code java.util.logging} forgets the level of a logger that nothing refers to. */
     private static final List<Logger> LOGGERS =
             List.of(Logger.getLogger("org.tribuo"), Logger.getLogger("com.oracle.labs.mlrg.olcut"));
 
-    /** The configuration, or a description of the settings if there is none. */
-    private final Path file;
+    private final String source;
+
+    /** The source without directories. */
+    private final String name;
 
     private final Supplier<Trainer<Label>> trainers;
     private final Trainer<Label> prototype;
 
-    private TrainerConfig(Path file, Supplier<Trainer<Label>> trainers) {
-        this.file = file;
+    private TrainerConfig(String source, String name, Supplier<Trainer<Label>> trainers) {
+        this.source = source;
+        this.name = name;
         this.trainers = trainers;
         this.prototype = trainers.get();
     }
 
-    /** Describes Tribuo's LibLinear logistic regression, without a file. The cost is the inverse regularization strength. */
-    public static TrainerConfig logisticRegression(int cost) {
-        return new TrainerConfig(
-                Path.of("cost=" + cost),
-                () -> new LibLinearClassificationTrainer(
-                        new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, TOLERANCE));
+    /**
+     * Wraps a factory of trainers. Each model gets a new trainer, so that folds can be trained in parallel.
+     *
+     * @param name a short description of the settings, for messages and the model's manifest
+     * @param trainers creates a trainer, with the same settings in each call
+     * @return the configuration
+     */
+    public static TrainerConfig of(String name, Supplier<Trainer<Label>> trainers) {
+        silenceLogging();
+        return new TrainerConfig(name, name, trainers);
     }
 
-    /** Wraps a trainer that a program has created. It fits one model at a time, each from an invocation count of 0. */
+    /**
+     * Wraps a trainer that a program has created. It fits one model at a time, each from an invocation count of 0.
+     *
+     * @param trainer the trainer
+     * @return the configuration
+     */
     public static TrainerConfig of(Trainer<Label> trainer) {
         Objects.requireNonNull(trainer, "trainer");
-        silenceLogging();
-        return new TrainerConfig(Path.of("instance"), () -> trainer);
+        return of("instance", () -> trainer);
     }
 
     /**
      * Reads and checks an {@code .xml} or {@code .json} file, which is read again for each call of {@link #train}.
      *
+     * @param file the configuration file
+     * @return the configuration
      * @throws InputException if the file is missing or malformed, or does not describe exactly one trainer
      */
     public static TrainerConfig read(Path file) {
@@ -86,7 +97,7 @@ public final class TrainerConfig {
         ConfigurationManager.addFileFormatFactory(new JsonConfigFactory());
         try (ConfigurationManager manager = open(file)) {
             String component = findTrainer(file, manager);
-            return new TrainerConfig(file, () -> newTrainer(file, component));
+            return new TrainerConfig(file.toString(), file.getFileName().toString(), () -> newTrainer(file, component));
         }
     }
 
@@ -100,7 +111,7 @@ public final class TrainerConfig {
             // OLCUT splits its argument at commas.
             return new ConfigurationManager(file.toUri().toURL().toString().replace(",", "%2C"));
         } catch (MalformedURLException | RuntimeException e) {
-            throw failure(file, "cannot parse", e, "an OLCUT configuration");
+            throw failure(file.toString(), "cannot parse", e, "an OLCUT configuration");
         }
     }
 
@@ -152,17 +163,20 @@ public final class TrainerConfig {
         try (ConfigurationManager manager = open(file)) {
             return (Trainer<Label>) manager.lookup(component);
         } catch (RuntimeException e) {
-            throw failure(file, "cannot create '" + component + "'", e, "properties that the class supports");
+            throw failure(
+                    file.toString(), "cannot create '" + component + "'", e, "properties that the class supports");
         }
     }
 
     /**
      * Trains a model. The result does not depend on earlier calls.
      *
+     * @param dataset the labelled examples
+     * @return the trained model
      * @throws InputException if the trainer rejects the data or its settings
      */
     public Model<Label> train(Dataset<Label> dataset) {
-        if (uses("org.tribuo.classification.xgboost.")) {
+        if (Provenances.uses(prototype, "org.tribuo.classification.xgboost.")) {
             XGBoostLibrary.require();
         }
         svm.svm_set_print_string_function(progress -> {}); // LibSVM writes to standard output
@@ -174,7 +188,7 @@ public final class TrainerConfig {
                 return trainer.train(dataset);
             }
         } catch (RuntimeException e) {
-            throw failure(file, "training failed", e, "a classification trainer and settings that suit the data");
+            throw failure(source, "training failed", e, "a classification trainer and settings that suit the data");
         }
     }
 
@@ -196,30 +210,17 @@ public final class TrainerConfig {
         }
     }
 
-    /** {@return whether the trainer, or a member of its ensemble, is one of Tribuo's CART trainers} */
-    public boolean usesCart() {
-        return uses("org.tribuo.classification.dtree.CART");
-    }
-
-    private boolean uses(String classPrefix) {
-        return prototype.getClass().getName().startsWith(classPrefix)
-                || Provenances.settings(prototype).values().stream().anyMatch(value -> value.startsWith(classPrefix));
-    }
-
-    /** Returns the trainer for inspection; it is never used for training. */
+    /** {@return a trainer with these settings, for inspection; use {@link #train} to train} */
     public Trainer<Label> prototype() {
         return prototype;
     }
 
-    /** Returns the error for a trained model that a {@code .psm} file cannot represent. */
-    public InputException notExportable(String cause) {
-        return invalid(
-                file,
-                "cannot export the model to .psm: " + cause,
-                "other settings, or an output file ending in .tribuo");
+    /** {@return the path of the configuration file, or a description of the settings if there is none} */
+    public String source() {
+        return source;
     }
 
-    private static InputException failure(Path file, String action, Exception cause, String expected) {
+    private static InputException failure(String source, String action, Exception cause, String expected) {
         List<String> messages = new ArrayList<>();
         for (Throwable link = cause; link != null; link = link.getCause()) {
             String text = link.getMessage() == null ? link.getClass().getSimpleName() : link.getMessage();
@@ -228,8 +229,7 @@ public final class TrainerConfig {
                 messages.add(line);
             }
         }
-        return invalid(file, action + ": " + String.join(": ", messages), expected)
-                .causedBy(cause);
+        return new InputException(source, 0, action + ": " + String.join(": ", messages), expected).causedBy(cause);
     }
 
     private static InputException invalid(Path file, String found, String expected) {
@@ -239,6 +239,14 @@ public final class TrainerConfig {
     /** Returns the trainer's class and the file name, without directories. */
     @Override
     public String toString() {
-        return prototype.getClass().getSimpleName() + "(" + file.getFileName() + ")";
+        return prototype.getClass().getSimpleName() + "(" + name + ")";
+    }
+
+    /** Describes Tribuo's LibLinear logistic regression. The cost is the inverse regularization strength. */
+    public static TrainerConfig logisticRegression(int cost) {
+        return of(
+                "cost=" + cost,
+                () -> new LibLinearClassificationTrainer(
+                        new LinearClassificationType(LinearType.L2R_LR), cost, 100, 1e-3));
     }
 }

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * A trainer and its settings. The built-in solvers are written as {@code name(setting=value,…)}, for example {@code
@@ -24,6 +22,13 @@ public sealed interface TrainerSpec {
      * @param epsilon the constant that AdaGrad adds to its denominator, positive
      */
     record Logistic(int epochs, double rate, double epsilon) implements TrainerSpec {
+        /**
+         * Checks the settings.
+         *
+         * @param epochs at least 1
+         * @param rate a positive number
+         * @param epsilon a positive number
+         */
         public Logistic {
             require(epochs >= 1, "epochs", epochs, "at least 1");
             require(rate > 0 && Double.isFinite(rate), "rate", rate, "a positive number");
@@ -45,11 +50,22 @@ public sealed interface TrainerSpec {
      * @param balanced whether to weight rows in inverse proportion to the frequency of their label
      */
     record LibLinear(Loss loss, double cost, double eps, boolean balanced) implements TrainerSpec {
+        /** The loss function. */
         public enum Loss {
+            /** The loss of logistic regression. */
             LOGISTIC,
+            /** The squared hinge loss of a support vector machine. */
             SVM
         }
 
+        /**
+         * Checks the settings.
+         *
+         * @param loss the loss function
+         * @param cost a positive number
+         * @param eps a positive number
+         * @param balanced whether to weight rows by label
+         */
         public LibLinear {
             require(cost > 0 && Double.isFinite(cost), "cost", cost, "a positive number");
             require(eps > 0 && Double.isFinite(eps), "eps", eps, "a positive number");
@@ -62,8 +78,17 @@ public sealed interface TrainerSpec {
         }
     }
 
-    /** Multinomial naive Bayes with uniform priors and a positive additive smoothing constant {@code alpha}. */
+    /**
+     * Multinomial naive Bayes with uniform priors.
+     *
+     * @param alpha the additive smoothing constant, positive
+     */
     record NaiveBayes(double alpha) implements TrainerSpec {
+        /**
+         * Checks the setting.
+         *
+         * @param alpha a positive number
+         */
         public NaiveBayes {
             require(alpha > 0 && Double.isFinite(alpha), "alpha", alpha, "a positive number");
         }
@@ -74,7 +99,11 @@ public sealed interface TrainerSpec {
         }
     }
 
-    /** A Tribuo trainer from a configuration file, whose seed it uses. {@link #parse} cannot read its {@code toString}. */
+    /**
+     * Any Tribuo trainer, with the seed of its own configuration. {@link #parse} cannot read its {@code toString}.
+     *
+     * @param config the trainer
+     */
     record Configured(TrainerConfig config) implements TrainerSpec {
         @Override
         public String toString() {
@@ -85,12 +114,14 @@ public sealed interface TrainerSpec {
     /**
      * Parses a solver and its settings, such as {@code liblinear(loss=svm,cost=0.3)}.
      *
+     * @param text the name of a solver, with or without settings
+     * @return the solver
      * @throws IllegalArgumentException if the name, a setting or a value is invalid
      */
     static TrainerSpec parse(String text) {
         int bracket = text.indexOf('(');
         String name = bracket < 0 ? text : text.substring(0, bracket);
-        Settings settings = new Settings(text, bracket);
+        SolverSettings settings = new SolverSettings(text, bracket);
         TrainerSpec spec = switch (name) {
             case "logistic" ->
                 new Logistic(
@@ -116,6 +147,8 @@ public sealed interface TrainerSpec {
      * Parses a grid such as {@code liblinear(loss=svm,cost=0.3|1)} into all combinations, the last setting varying
      * fastest.
      *
+     * @param text a solver whose settings may have several values
+     * @return one solver per combination
      * @throws IllegalArgumentException if the name, a setting or a value is invalid
      */
     static List<TrainerSpec> parseAll(String text) {
@@ -141,64 +174,6 @@ public sealed interface TrainerSpec {
     private static void require(boolean holds, String setting, Object value, String expected) {
         if (!holds) {
             throw new IllegalArgumentException("setting " + setting + "=" + value + " (expected " + expected + ")");
-        }
-    }
-
-    /** Parses the settings between the parentheses. */
-    final class Settings {
-        private final Map<String, String> values = new TreeMap<>();
-
-        private Settings(String text, int bracket) {
-            if (bracket < 0) {
-                return;
-            }
-            if (!text.endsWith(")")) {
-                throw new IllegalArgumentException(
-                        "trainer '" + text + "' (expected a closing parenthesis at the end)");
-            }
-            for (String setting : text.substring(bracket + 1, text.length() - 1).split(",", -1)) {
-                int equals = setting.indexOf('=');
-                if (equals < 0 && !setting.isBlank()) {
-                    throw new IllegalArgumentException("setting '" + setting + "' (expected name=value)");
-                }
-                if (equals >= 0) {
-                    values.put(
-                            setting.substring(0, equals).strip(),
-                            setting.substring(equals + 1).strip());
-                }
-            }
-        }
-
-        private double number(String name, double usual) {
-            return parsed(name, usual, Double::valueOf, "a number");
-        }
-
-        private <T> T parsed(String name, T usual, Function<String, T> parser, String expected) {
-            String value = values.remove(name);
-            try {
-                return value == null ? usual : parser.apply(value);
-            } catch (NumberFormatException e) {
-                throw new IllegalArgumentException("setting " + name + "=" + value + " (expected " + expected + ")", e);
-            }
-        }
-
-        /** Reads a setting with fixed choices. The default is the first in alphabetical order. */
-        private <T> T one(String name, Map<String, T> choices) {
-            TreeMap<String, T> sorted = new TreeMap<>(choices);
-            String value = values.remove(name);
-            T chosen = sorted.get(value == null ? sorted.firstKey() : value);
-            if (chosen == null) {
-                throw new IllegalArgumentException(
-                        "setting " + name + "=" + value + " (expected " + String.join(" or ", sorted.keySet()) + ")");
-            }
-            return chosen;
-        }
-
-        private void requireAllUsed() {
-            if (!values.isEmpty()) {
-                throw new IllegalArgumentException("setting '" + String.join("', '", values.keySet())
-                        + "' (expected only settings that this trainer has)");
-            }
         }
     }
 }

@@ -14,6 +14,7 @@ import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
+import org.parasift.train.internal.tribuo.NamedFeatures;
 import org.tribuo.Feature;
 import org.tribuo.data.text.TextPipeline;
 
@@ -22,11 +23,21 @@ import org.tribuo.data.text.TextPipeline;
  * sees one string at a time; use {@link CorpusDataSource} for features that depend on the article. Thread-safe.
  */
 public final class NgramPipeline implements TextPipeline {
+    /** How the count of an n-gram in a text becomes its value. */
+    public enum Tf {
+        /** 1 for any count. */
+        BINARY,
+        /** The count itself. */
+        COUNT,
+        /** 1 plus the natural logarithm of the count. */
+        SUBLINEAR
+    }
+
     @Config(description = "The number of words in the longest n-gram.")
     private int maxOrder = 2;
 
     @Config(description = "How counts become values: BINARY, COUNT or SUBLINEAR.")
-    private Weighting.Tf tf = Weighting.Tf.SUBLINEAR;
+    private Tf tf = Tf.SUBLINEAR;
 
     @Config(description = "Whether to scale the values of each text to unit length.")
     private boolean normalize = true;
@@ -37,10 +48,13 @@ public final class NgramPipeline implements TextPipeline {
     public NgramPipeline() {}
 
     /**
-     * Creates a pipeline for n-grams of up to {@code maxOrder} words. {@code tf} converts counts to values, and {@code
-     * normalize} scales the values of each text to unit length.
+     * Creates a pipeline with other settings.
+     *
+     * @param maxOrder the number of words in the longest n-gram
+     * @param tf converts counts to values
+     * @param normalize whether to scale the values of each text to unit length
      */
-    public NgramPipeline(int maxOrder, Weighting.Tf tf, boolean normalize) {
+    public NgramPipeline(int maxOrder, Tf tf, boolean normalize) {
         this.maxOrder = maxOrder;
         this.tf = tf;
         this.normalize = normalize;
@@ -55,7 +69,9 @@ public final class NgramPipeline implements TextPipeline {
     private FeatureExtractor compile() {
         Orders orders = Orders.of(IntStream.rangeClosed(1, maxOrder).toArray());
         return new FeatureRecipe(
-                        Set.of(), List.of(new FeatureFamily.WordGrams(orders)), new Weighting(tf, false, normalize))
+                        Set.of(),
+                        List.of(new FeatureFamily.WordGrams(orders)),
+                        new Weighting(Weighting.Tf.valueOf(tf.name()), false, normalize))
                 .compile();
     }
 

@@ -132,7 +132,7 @@ class CorpusDataSourceTest {
 
     @Test
     void thePipelineCountsTaggedNgrams() {
-        NgramPipeline pipeline = new NgramPipeline(2, Weighting.Tf.COUNT, false);
+        NgramPipeline pipeline = new NgramPipeline(2, NgramPipeline.Tf.COUNT, false);
         assertThat(pipeline.process("title", "More, more"))
                 .extracting(Feature::getName, Feature::getValue)
                 .contains(tuple("title-word:more", 2.0));

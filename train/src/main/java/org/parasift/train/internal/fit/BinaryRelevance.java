@@ -26,12 +26,8 @@ import org.parasift.train.internal.solver.LinearFit;
 
 /**
  * Trains one binary classifier per label, each against all other texts (one-vs-rest), through Tribuo's {@code
- * Trainer.train}. The features are extracted once and shared by all labels and folds. Internal: may change in any
- * release; use {@code Training.ofMultiLabel}.
- *
- * @hidden
+ * Trainer.train}. The features are extracted once and shared by all labels and folds.
  */
-@SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on types
 public final class BinaryRelevance {
     private static final List<String> NO_YES = List.of("no", "yes");
 
@@ -64,7 +60,6 @@ public final class BinaryRelevance {
      *
      * @param keys the key of each feature that {@code perLabel} refers to
      * @param provenance manifest entries that describe the Tribuo trainer
-     * @hidden
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Fit(

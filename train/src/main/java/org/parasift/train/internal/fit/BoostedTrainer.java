@@ -93,7 +93,7 @@ final class BoostedTrainer {
         try {
             model = trainer.export(trained, labels);
         } catch (IllegalArgumentException e) {
-            throw config.notExportable(String.valueOf(e.getMessage()));
+            throw TribuoExport.notExportable(config, String.valueOf(e.getMessage()));
         }
         Session session = ParagraphClassifier.of(model).session();
         TribuoExport.requireParity(trained, dataset, labels, row -> {

@@ -38,12 +38,14 @@ public final class LinearTrainer {
         if (!(spec instanceof TrainerSpec.LibLinear)) {
             return rows -> trained(spec, rows, seed);
         }
-        SolverTrainer trainer = SolverTrainer.sharing(new SolverMatrix(features), spec, seed);
-        return rows -> solved(trainer, new MatrixDataset(rows));
+        SolverTrainer trainer = new SolverTrainer(spec, seed);
+        SolverMatrix packed = new SolverMatrix(features);
+        return rows -> solved(trainer, new MatrixDataset(rows, packed));
     }
 
     private static Trained solved(SolverTrainer trainer, MatrixDataset dataset) {
         SolverModel model = trainer.train(dataset);
-        return new Trained(model.fit(), Provenances.of(model));
+        int columns = MatrixDataset.matrixOf(dataset).columns();
+        return new Trained(TribuoExport.weights(model, columns), Provenances.of(model));
     }
 }

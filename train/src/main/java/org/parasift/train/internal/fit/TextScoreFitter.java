@@ -33,11 +33,8 @@ public final class TextScoreFitter {
     /**
      * Creates a fitter for the score called {@code name}, which favours the second of two labels.
      * Each occurrence of a key counts 1 / sqrt(number of keys in
-     * its row), and only the {@code maxFeatures} most frequent keys are used. Internal to Parasift.
-     *
-     * @hidden
+     * its row), and only the {@code maxFeatures} most frequent keys are used.
      */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static TextScoreFitter ofKeys(
             String name,
             List<String> labels,
@@ -56,23 +53,15 @@ public final class TextScoreFitter {
 
     /**
      * Creates a fitter as {@link #ofKeys} does, for rows that are given as their keys. The arrays are sorted in place. Call
-     * {@link #labelled} before fitting. Internal to Parasift.
-     *
-     * @hidden
+     * {@link #labelled} before fitting.
      */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static TextScoreFitter ofKeyRows(List<long[]> keys, float[] weight, int maxFeatures, TrainerSpec trainer) {
         FeatureMatrix rows =
                 MatrixExtractor.ofKeys(BINARY, new int[keys.size()], keys::get).mostFrequentColumns(maxFeatures);
         return new TextScoreFitter("", rows.weighing(weight.clone()), trainer);
     }
 
-    /**
-     * Returns a fitter for the same rows, whose score favours those with the selected indexes. Internal to Parasift.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    /** Returns a fitter for the same rows, whose score favours those with the selected indexes. */
     public TextScoreFitter labelled(String otherName, IntPredicate isPositive) {
         int[] label = IntStream.range(0, size())
                 .map(row -> isPositive.test(row) ? 1 : 0)
@@ -129,12 +118,7 @@ public final class TextScoreFitter {
         return combine(scores, (bias, keys, weights) -> TextScores.of(names, bias, keys, weights));
     }
 
-    /**
-     * Returns the table inside the result of {@link #together}. Internal to Parasift.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    /** Returns the table inside the result of {@link #together}. */
     public static LinearWeights weights(List<Score> scores) {
         return combine(scores, LinearWeights::sorted);
     }

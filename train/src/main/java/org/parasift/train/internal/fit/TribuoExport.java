@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.SolverModel;
 import org.parasift.train.fit.SolverTrainer;
 import org.parasift.train.fit.TrainerConfig;
@@ -54,7 +55,7 @@ final class TribuoExport {
         LinearFit fit = weights(model, rows, config);
         if (!IntStream.range(0, fit.columns() * fit.labels())
                 .allMatch(i -> Float.isFinite((float) fit.weight(i / fit.labels(), i % fit.labels())))) {
-            throw config.notExportable("training diverged to infinite weights");
+            throw notExportable(config, "training diverged to infinite weights");
         }
         requireParity(model, dataset, rows.labels(), row -> fit.probabilities(rows, row));
         return fit;
@@ -65,7 +66,7 @@ final class TribuoExport {
                 .mapToInt(label -> model.getOutputIDInfo().getID(new Label(label)))
                 .toArray();
         if (model instanceof SolverModel own) {
-            return own.fit();
+            return weights(own, rows.columns());
         }
         if (model instanceof LinearSGDModel sgd) {
             DenseMatrix weights = sgd.getWeightsCopy();
@@ -79,7 +80,16 @@ final class TribuoExport {
             String alpha = Objects.requireNonNull(Provenances.of(model).get("provenance.trainer.alpha"));
             return naiveBayes(model, rows, Double.parseDouble(alpha));
         }
-        throw config.notExportable(model.getClass().getSimpleName() + " is not linear");
+        throw notExportable(config, model.getClass().getSimpleName() + " is not linear");
+    }
+
+    /** Returns a view of the weights of a model that was trained on a matrix with this many columns. */
+    static LinearFit weights(SolverModel model, int columns) {
+        return new LinearFit(
+                model.isMultinomial() ? Link.SOFTMAX : Link.ONE_VS_REST,
+                model.labels().size(),
+                columns,
+                (column, label) -> column < columns ? model.weight(column, label) : model.bias(label));
     }
 
     private static LinearFit naiveBayes(Model<Label> model, FeatureMatrix rows, double alpha) {
@@ -129,5 +139,14 @@ final class TribuoExport {
             double[] found = exported.apply(row);
             ParityException.check(() -> "row " + row, labels, label -> found[label], expected, TOLERANCE);
         }
+    }
+
+    /** Returns the error for a trained model that a {@code .psm} file cannot represent. */
+    static InputException notExportable(TrainerConfig config, String cause) {
+        return new InputException(
+                config.source(),
+                0,
+                "cannot export the model to .psm: " + cause,
+                "other settings, or an output file ending in .tribuo");
     }
 }

@@ -16,7 +16,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.internal.tribuo.FeatureAliases;
 import org.parasift.train.internal.tribuo.Provenances;
-import org.parasift.train.tribuo.CorpusDataSource;
+import org.parasift.train.internal.tribuo.RowDataSource;
 import org.tribuo.Dataset;
 import org.tribuo.Model;
 import org.tribuo.MutableDataset;
@@ -29,6 +29,8 @@ public final class TribuoFit {
     /** The time and memory of Tribuo's CART trainer grow with rows times features, even on sparse data. */
     public static final int MAX_CART_FEATURES = 1000;
 
+    private static final String CART = "org.tribuo.classification.dtree.CART";
+
     private final Corpus corpus;
     private final FeatureRecipe recipe;
     private final boolean pruned;
@@ -39,12 +41,13 @@ public final class TribuoFit {
         this.corpus = corpus;
         this.recipe = recipe;
         Dataset<Label> dataset = dataset(rows.stream().filter(Example::counts).toList());
-        this.pruned = config.usesCart() && dataset.getFeatureMap().size() > MAX_CART_FEATURES;
+        this.pruned = Provenances.uses(config.prototype(), CART)
+                && dataset.getFeatureMap().size() > MAX_CART_FEATURES;
         this.model = config.train(pruned ? mostFrequent(dataset) : dataset);
     }
 
     private Dataset<Label> dataset(List<Example> rows) {
-        CorpusDataSource source = new CorpusDataSource(corpus, rows, recipe);
+        RowDataSource source = new RowDataSource(corpus, rows, recipe);
         List<org.tribuo.Example<Label>> examples = new ArrayList<>();
         source.forEach(examples::add);
         LongPredicate nameable = StrongestFeatures.nameable(rows, row -> FeatureAliases.keys(examples.get(row)));
@@ -74,8 +77,7 @@ public final class TribuoFit {
     public List<Prediction> predict(List<String> labels, List<Example> rows) {
         List<Prediction> predictions = new ArrayList<>();
         List<org.tribuo.Example<Label>> examples = new ArrayList<>();
-        new CorpusDataSource(corpus, rows, recipe)
-                .forEach(example -> examples.add(FeatureAliases.forPrediction(example)));
+        new RowDataSource(corpus, rows, recipe).forEach(example -> examples.add(FeatureAliases.forPrediction(example)));
         for (var predicted : model.predict(examples)) {
             Map<String, Label> scores = predicted.getOutputScores();
             String best = predicted.getOutput().getLabel();

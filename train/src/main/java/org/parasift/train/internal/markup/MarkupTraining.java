@@ -30,12 +30,7 @@ public final class MarkupTraining {
         this(pages, Settings.defaults().with("seed", seed));
     }
 
-    /**
-     * Prepares the pages with the values of a settings file. Internal to Parasift.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    /** Prepares the pages with the values of a settings file. */
     public MarkupTraining(List<LabelledPage> pages, Settings settings) {
         this.settings = settings;
         blocks = new BlockTraining<>(settings);

@@ -1,7 +1,5 @@
 package org.parasift.train.internal.solver;
 
-import org.parasift.train.fit.TrainerSpec;
-
 /** Gradient descent for two labels, whose weights are opposite: only those of the second are kept. */
 final class BinaryDescent implements Descent {
     private final SolverMatrix rows;
@@ -15,12 +13,12 @@ final class BinaryDescent implements Descent {
     private final double rate;
     private final double epsilon;
 
-    BinaryDescent(TrainerSpec.Logistic spec, SolverMatrix rows) {
+    BinaryDescent(double rate, double epsilon, SolverMatrix rows) {
         this.rows = rows;
         this.bias = rows.columns();
         this.state = new double[Math.multiplyExact(2, bias + 1)];
-        this.rate = spec.rate();
-        this.epsilon = spec.epsilon();
+        this.rate = rate;
+        this.epsilon = epsilon;
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.parasift.train.internal.solver;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.parasift.train.fit.TrainerSpec;
 
 /**
  * Solves LibLinear's two problems for one label against the rest, by coordinate descent in the dual over a {@link SolverMatrix}.
@@ -61,16 +60,10 @@ final class DualSolver {
     private double bias;
 
     /** Starts from the given values of the {@code dual} variables, and changes them in place. */
-    DualSolver(
-            SolverMatrix rows,
-            TrainerSpec.LibLinear spec,
-            boolean[] positive,
-            double[] cost,
-            double[] dual,
-            long seed) {
+    DualSolver(SolverMatrix rows, LibLinearProblem spec, boolean[] positive, double[] cost, double[] dual, long seed) {
         this.rows = rows;
         this.eps = spec.eps();
-        this.logistic = spec.loss() == TrainerSpec.LibLinear.Loss.LOGISTIC;
+        this.logistic = !spec.svm();
         this.positive = positive;
         this.cost = cost;
         this.dual = dual;

@@ -15,7 +15,6 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Link;
-import org.parasift.train.fit.TrainerSpec;
 
 /** Trains with LibLinear itself. It is slower than {@link OneVsRest}, and is used if that does not converge. */
 public final class LibLinearTrainer {
@@ -31,13 +30,12 @@ public final class LibLinearTrainer {
      *
      * @throws IllegalStateException if rows have weights, which LibLinear does not support
      */
-    public static LinearFit train(TrainerSpec.LibLinear spec, FeatureMatrix rows, long seed) {
+    public static LinearFit train(LibLinearProblem spec, FeatureMatrix rows, long seed) {
         if (rows.weight() != null) {
-            throw new IllegalStateException(spec + " did not converge in " + DualSolver.MAX_PASSES
-                    + " passes, and the LibLinear fallback does not support weighted rows");
+            throw new IllegalStateException("liblinear with cost " + spec.cost() + " did not converge in "
+                    + DualSolver.MAX_PASSES + " passes, and the LibLinear fallback does not support weighted rows");
         }
-        SolverType solver =
-                spec.loss() == TrainerSpec.LibLinear.Loss.SVM ? SolverType.L2R_L2LOSS_SVC_DUAL : SolverType.L2R_LR;
+        SolverType solver = spec.svm() ? SolverType.L2R_L2LOSS_SVC_DUAL : SolverType.L2R_LR;
         Parameter parameter = new Parameter(solver, spec.cost(), spec.eps(), MAX_ITERATIONS, EPSILON_TUBE);
         parameter.setRandom(new Random(new SplittableRandom(seed).split().nextLong()));
         int[] labels = IntStream.range(0, rows.labels().size()).toArray();

@@ -3,7 +3,6 @@ package org.parasift.train.internal.solver;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
-import org.parasift.train.fit.TrainerSpec;
 
 /**
  * Trains multinomial logistic regression by stochastic gradient descent with AdaGrad. It takes the same steps as Tribuo's trainer
@@ -16,13 +15,15 @@ import org.parasift.train.fit.TrainerSpec;
 public final class LogisticTrainer {
     private LogisticTrainer() {}
 
-    public static LinearFit train(TrainerSpec.Logistic spec, FeatureMatrix rows, long seed) {
+    public static LinearFit train(FeatureMatrix rows, int epochs, double rate, double epsilon, long seed) {
         int labels = rows.labels().size();
         SolverMatrix matrix = new SolverMatrix(rows);
-        Descent descent = labels == 2 ? new BinaryDescent(spec, matrix) : new MultinomialDescent(spec, matrix, labels);
+        Descent descent = labels == 2
+                ? new BinaryDescent(rate, epsilon, matrix)
+                : new MultinomialDescent(rate, epsilon, matrix, labels);
         SplittableRandom random = new SplittableRandom(seed).split();
         int[] order = IntStream.range(0, rows.size()).toArray();
-        for (int epoch = 0; epoch < spec.epochs(); epoch++) {
+        for (int epoch = 0; epoch < epochs; epoch++) {
             for (int i = order.length; i > 1; i--) {
                 int other = random.nextInt(i);
                 int swapped = order[i - 1];

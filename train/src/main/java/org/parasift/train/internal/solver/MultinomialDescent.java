@@ -1,7 +1,5 @@
 package org.parasift.train.internal.solver;
 
-import org.parasift.train.fit.TrainerSpec;
-
 /** Gradient descent for any number of labels. Most of the time goes into waiting for weights from memory, so they are floats. */
 public final class MultinomialDescent implements Descent {
     /** The number of floats in a cache line. */
@@ -33,15 +31,15 @@ public final class MultinomialDescent implements Descent {
     /** Prevents the compiler from eliminating {@link #read}. */
     private int unusedBits;
 
-    MultinomialDescent(TrainerSpec.Logistic spec, SolverMatrix rows, int labels) {
+    MultinomialDescent(double rate, double epsilon, SolverMatrix rows, int labels) {
         this.rows = rows;
         this.bias = rows.columns();
         this.labels = labels;
         this.stride = 2 * labels;
         this.state = new float[Math.multiplyExact(stride, bias + 1)];
         this.gradient = new float[labels];
-        this.rate = (float) spec.rate();
-        this.epsilon = (float) Math.max(SMALLEST_EPSILON, spec.epsilon());
+        this.rate = (float) rate;
+        this.epsilon = (float) Math.max(SMALLEST_EPSILON, epsilon);
     }
 
     @Override

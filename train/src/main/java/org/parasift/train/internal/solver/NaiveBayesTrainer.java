@@ -1,7 +1,6 @@
 package org.parasift.train.internal.solver;
 
 import org.parasift.classify.Link;
-import org.parasift.train.fit.TrainerSpec;
 
 /**
  * Trains multinomial naive Bayes with uniform priors, as Tribuo does. A feature's weight is the logarithm of its smoothed frequency
@@ -10,7 +9,7 @@ import org.parasift.train.fit.TrainerSpec;
 public final class NaiveBayesTrainer {
     private NaiveBayesTrainer() {}
 
-    public static LinearFit train(TrainerSpec.NaiveBayes spec, FeatureMatrix rows) {
+    public static LinearFit train(FeatureMatrix rows, double alpha) {
         int labels = rows.labels().size();
         double[] weights = new double[Math.multiplyExact(rows.columns(), labels)];
         for (int r = 0; r < rows.size(); r++) {
@@ -19,7 +18,7 @@ public final class NaiveBayesTrainer {
             }
         }
         for (int l = 0; l < labels; l++) {
-            toLogarithms(weights, l, labels, spec.alpha());
+            toLogarithms(weights, l, labels, alpha);
         }
         return centred(weights, labels);
     }

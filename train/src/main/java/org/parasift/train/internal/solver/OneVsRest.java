@@ -6,24 +6,23 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
-import org.parasift.train.fit.TrainerSpec;
 
 /**
  * Solves LibLinear's one-vs-rest problems with a {@link DualSolver} per label, or a single one for the second of two labels. The
  * problems are independent and run in parallel, so the result does not depend on the number of cores.
  */
-public final class OneVsRest {
+final class OneVsRest {
     private final FeatureMatrix rows;
     private final SolverMatrix packed;
-    private final TrainerSpec.LibLinear spec;
+    private final LibLinearProblem spec;
     private final long seed;
 
-    OneVsRest(FeatureMatrix rows, TrainerSpec.LibLinear spec, long seed) {
+    OneVsRest(FeatureMatrix rows, LibLinearProblem spec, long seed) {
         this(rows, new SolverMatrix(rows), spec, seed);
     }
 
     /** Takes the features in packed form, which matrices that differ only in their labels can share. */
-    public OneVsRest(FeatureMatrix rows, SolverMatrix packed, TrainerSpec.LibLinear spec, long seed) {
+    OneVsRest(FeatureMatrix rows, SolverMatrix packed, LibLinearProblem spec, long seed) {
         this.rows = rows;
         this.spec = spec;
         this.seed = seed;
@@ -31,7 +30,7 @@ public final class OneVsRest {
     }
 
     /** The solutions, one for each problem. */
-    public final class Solved {
+    final class Solved {
         private final DualSolver[] solvers;
 
         private Solved(DualSolver[] solvers) {
@@ -52,7 +51,7 @@ public final class OneVsRest {
         }
 
         /** The fitted model, whose scores are margins. */
-        public LinearFit fit() {
+        LinearFit fit() {
             int problems = solvers.length;
             double[] weights = new double[Math.multiplyExact(rows.columns() + 1, problems)];
             for (int p = 0; p < problems; p++) {
@@ -69,7 +68,7 @@ public final class OneVsRest {
     }
 
     /** Solves all problems; empty if one does not converge in {@link DualSolver#MAX_PASSES} passes. */
-    public Optional<Solved> solve() {
+    Optional<Solved> solve() {
         return solve(row -> false, problem -> new double[rows.size()]);
     }
 

@@ -9,19 +9,18 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
-import org.parasift.train.fit.TrainerSpec;
 
 /**
  * Trains support vector machines that output probabilities. {@link PlattScaling} fits {@code logistic(slope * margin + intercept)}
  * to each label's margins on held-out articles. The slope and intercept are folded into the weights, so that scores are log-odds.
  */
-public record PlattScaledTrainer(TrainerSpec.LibLinear spec, FeatureMatrix rows, long seed) {
+record PlattScaledTrainer(LibLinearProblem spec, FeatureMatrix rows, long seed) {
     private static final int FOLDS = 3;
 
     /** With this many rows of every label, only one of three folds is held out, since it has a hundred rows of each. */
     private static final int ENOUGH_FOR_ONE_FOLD = 300;
 
-    public LinearFit train() {
+    LinearFit train() {
         int labels = rows.labels().size();
         Optional<OneVsRest.Solved> solved = new OneVsRest(rows, spec, seed).solve();
         LinearFit fitted = solved.map(OneVsRest.Solved::fit).orElseGet(() -> LibLinearTrainer.train(spec, rows, seed));

@@ -9,10 +9,12 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.train.internal.solver.FeatureMatrix;
+import org.parasift.train.internal.solver.SolverMatrix;
 import org.tribuo.CategoricalInfo;
 import org.tribuo.Dataset;
 import org.tribuo.Example;
@@ -38,6 +40,7 @@ public final class MatrixDataset extends Dataset<Label> {
     private static final LabelFactory FACTORY = new LabelFactory();
 
     private final transient FeatureMatrix matrix;
+    private final transient @Nullable SolverMatrix sharedFeatures;
     private final transient ImmutableOutputInfo<Label> outputs;
     private @Nullable ImmutableFeatureMap features;
 
@@ -45,8 +48,14 @@ public final class MatrixDataset extends Dataset<Label> {
     private String @Nullable [] columnNames;
 
     public MatrixDataset(FeatureMatrix matrix) {
+        this(matrix, null);
+    }
+
+    /** Creates one of many data sets that differ only in their labels, and share the packed form of their features. */
+    public MatrixDataset(FeatureMatrix matrix, @Nullable SolverMatrix sharedFeatures) {
         super(new SimpleDataSourceProvenance("Parasift feature matrix", FACTORY), FACTORY);
         this.matrix = matrix;
+        this.sharedFeatures = sharedFeatures;
         MutableOutputInfo<Label> counts = FACTORY.generateInfo();
         for (int label : matrix.label()) {
             counts.observe(new Label(matrix.labels().get(label)));
@@ -77,6 +86,11 @@ public final class MatrixDataset extends Dataset<Label> {
             rows.add(new FeatureMatrix.Row(Arrays.copyOf(columns, size), values, label, example.getWeight()));
         }
         return FeatureMatrix.of(labels, rows, ids.size());
+    }
+
+    /** Returns the packed features, if the data set is of this class and shares them with others. */
+    public static Optional<SolverMatrix> sharedFeatures(Dataset<Label> dataset) {
+        return dataset instanceof MatrixDataset view ? Optional.ofNullable(view.sharedFeatures) : Optional.empty();
     }
 
     /** Returns the names of labels in the order that matrices and fits use. */

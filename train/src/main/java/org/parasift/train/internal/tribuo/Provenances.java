@@ -43,6 +43,12 @@ public final class Provenances {
         return settings;
     }
 
+    /** Returns whether the class name of a trainer, or of a member of its ensemble, starts with a prefix. */
+    public static boolean uses(Trainer<?> trainer, String classPrefix) {
+        return trainer.getClass().getName().startsWith(classPrefix)
+                || settings(trainer).values().stream().anyMatch(value -> value.startsWith(classPrefix));
+    }
+
     private static void flatten(String key, Provenance provenance, Map<String, String> into) {
         if (provenance instanceof ConfiguredObjectProvenance object) {
             into.put(key, object.getClassName());

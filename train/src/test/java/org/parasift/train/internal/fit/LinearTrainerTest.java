@@ -14,6 +14,7 @@ import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
+import org.parasift.train.internal.solver.LibLinearProblem;
 import org.parasift.train.internal.solver.LibLinearTrainer;
 import org.parasift.train.internal.solver.LinearFit;
 import org.parasift.train.internal.solver.MultinomialDescent;
@@ -62,7 +63,7 @@ class LinearTrainerTest {
     @ValueSource(ints = {2, 5})
     void libLinearFindsTribuosWeights(int labels) {
         FeatureMatrix rows = rows(labels);
-        TrainerSpec.LibLinear spec = (TrainerSpec.LibLinear) TrainerSpec.parse("liblinear");
+        LibLinearProblem spec = new LibLinearProblem(false, 1, 0.01, false);
         same(
                 rows,
                 LibLinearTrainer.train(spec, rows, 9),

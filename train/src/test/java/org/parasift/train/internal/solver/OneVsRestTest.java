@@ -26,9 +26,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.fit.FitterTest;
-import org.parasift.train.internal.fit.LinearTrainer;
 import org.parasift.train.internal.fit.MatrixExtractor;
 
 /** Our solver of LibLinear's problems against LibLinear's own. */
@@ -45,7 +43,7 @@ class OneVsRestTest {
     void bothFindTheOneAnswer(String loss, int labels, double cost, String balanced) {
         for (Weighting weighting : List.of(Weighting.BINARY, LENGTH_ONE)) {
             FeatureMatrix rows = rows(FitterTest.rows(150, labels), weighting);
-            TrainerSpec.LibLinear exact = spec(loss, cost, 1e-8, balanced);
+            LibLinearProblem exact = spec(loss, cost, 1e-8, balanced);
             double[] ours =
                     weights(new OneVsRest(rows, exact, 3).solve().orElseThrow().fit());
             double[] theirs = weights(LibLinearTrainer.train(exact, rows, 3));
@@ -63,7 +61,7 @@ class OneVsRestTest {
     @CsvSource({"svm,2", "svm,5", "logistic,2", "logistic,5"})
     void theUsualToleranceComesAsNearAsLibLinears(String loss, int labels) {
         FeatureMatrix rows = rows(FitterTest.rows(300, labels), LENGTH_ONE);
-        TrainerSpec.LibLinear usual = spec(loss, 1, 0.01, "no");
+        LibLinearProblem usual = spec(loss, 1, 0.01, "no");
         double[] answer = weights(LibLinearTrainer.train(spec(loss, 1, 1e-8, "no"), rows, 3));
         double ours = distance(
                 weights(new OneVsRest(rows, usual, 3).solve().orElseThrow().fit()), answer);
@@ -75,7 +73,7 @@ class OneVsRestTest {
     @ValueSource(strings = {"svm", "logistic"})
     void rowsLeftOutAreAsIfTheyWereNotThere(String loss) {
         FeatureMatrix rows = rows(FitterTest.rows(120, 3), LENGTH_ONE);
-        TrainerSpec.LibLinear exact = spec(loss, 1, 1e-8, "no");
+        LibLinearProblem exact = spec(loss, 1, 1e-8, "no");
         boolean[] left = new boolean[rows.size()];
         for (int r = 0; r < left.length; r += 3) {
             left[r] = true;
@@ -96,7 +94,7 @@ class OneVsRestTest {
     @ValueSource(strings = {"svm", "logistic"})
     void aRowThatWeighsTwiceIsAsIfItStoodTwice(String loss) {
         FeatureMatrix rows = rows(FitterTest.rows(90, 2), LENGTH_ONE);
-        TrainerSpec.LibLinear exact = spec(loss, 1, 1e-8, "no");
+        LibLinearProblem exact = spec(loss, 1, 1e-8, "no");
         float[] weight = new float[rows.size()];
         List<Integer> often = new ArrayList<>();
         for (int r = 0; r < weight.length; r++) {
@@ -129,12 +127,12 @@ class OneVsRestTest {
                     Article.of("t" + i, List.of(text)), 0, "label" + random.nextInt(2), "", Sure.YES, "", i + 2));
         }
         FeatureMatrix rows = rows(few, Weighting.BINARY);
-        TrainerSpec.LibLinear hard = spec("svm", 1e7, 1e-9, "no");
+        LibLinearProblem hard = spec("svm", 1e7, 1e-9, "no");
         assertThat(new OneVsRest(rows, hard, 1).solve()).isEqualTo(Optional.empty());
-        assertThat(weights(LinearTrainer.train(hard, rows, 1))).hasSize(2 * rows.columns());
+        assertThat(weights(hard.solve(rows, 1))).hasSize(2 * rows.columns());
         float[] weights = new float[rows.size()];
         Arrays.fill(weights, 2);
-        assertThatThrownBy(() -> LinearTrainer.train(hard, rows.weighing(weights), 1))
+        assertThatThrownBy(() -> hard.solve(rows.weighing(weights), 1))
                 .as("LibLinear would take no notice of the weights")
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("does not support weighted rows");
@@ -215,9 +213,8 @@ class OneVsRestTest {
         return Math.sqrt(squares / length);
     }
 
-    private static TrainerSpec.LibLinear spec(String loss, double cost, double eps, String balanced) {
-        return (TrainerSpec.LibLinear) TrainerSpec.parse(
-                "liblinear(loss=" + loss + ",cost=" + cost + ",eps=" + eps + ",balanced=" + balanced + ")");
+    private static LibLinearProblem spec(String loss, double cost, double eps, String balanced) {
+        return new LibLinearProblem(loss.equals("svm"), cost, eps, balanced.equals("yes"));
     }
 
     private static FeatureMatrix rows(List<Example> examples, Weighting weighting) {

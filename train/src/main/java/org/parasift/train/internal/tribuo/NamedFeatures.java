@@ -1,4 +1,4 @@
-package org.parasift.train.tribuo;
+package org.parasift.train.internal.tribuo;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +12,11 @@ import org.parasift.features.internal.sparse.FeatureVector;
 import org.tribuo.Feature;
 
 /** Extracts the features of a paragraph as Tribuo features with readable names. */
-final class NamedFeatures {
+public final class NamedFeatures {
     private NamedFeatures() {}
 
     /** Rejects IDF, which depends on the training data and would not be stored in a Tribuo model. */
-    static FeatureExtractor compile(FeatureRecipe recipe) {
+    public static FeatureExtractor compile(FeatureRecipe recipe) {
         if (recipe.weighting().idf()) {
             throw new IllegalArgumentException(
                     "recipe with idf=yes (expected idf=no; Tribuo's IDFTransformation can weight the data set)");
@@ -25,7 +25,7 @@ final class NamedFeatures {
     }
 
     /** Returns a new list, sorted by name. */
-    static List<Feature> of(FeatureExtractor extractor, Page page, int paragraph, String prefix) {
+    public static List<Feature> of(FeatureExtractor extractor, Page page, int paragraph, String prefix) {
         FeatureVector vector = new FeatureVector();
         FeatureNames names = new FeatureNames();
         extractor.extract(page, paragraph, vector);

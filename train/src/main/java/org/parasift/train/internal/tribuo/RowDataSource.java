@@ -1,0 +1,98 @@
+package org.parasift.train.internal.tribuo;
+
+import com.oracle.labs.mlrg.olcut.provenance.ObjectProvenance;
+import com.oracle.labs.mlrg.olcut.provenance.Provenance;
+import com.oracle.labs.mlrg.olcut.provenance.primitives.StringProvenance;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Page;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.Corpus;
+import org.tribuo.DataSource;
+import org.tribuo.Example;
+import org.tribuo.Feature;
+import org.tribuo.classification.Label;
+import org.tribuo.classification.LabelFactory;
+import org.tribuo.impl.ArrayExample;
+import org.tribuo.provenance.DataSourceProvenance;
+import org.tribuo.provenance.SimpleDataSourceProvenance;
+
+/** Converts labelled rows to Tribuo examples with named features. Each iteration extracts them again. Thread-safe. */
+public final class RowDataSource implements DataSource<Label> {
+    private static final LabelFactory FACTORY = new LabelFactory();
+
+    /** Starts the description in the provenance. With Tribuo's own provenance class, models load without Parasift. */
+    private static final String DESCRIPTION = "Parasift corpus ";
+
+    private final List<org.parasift.train.corpus.Example> rows;
+    private final FeatureExtractor extractor;
+    private final DataSourceProvenance provenance;
+
+    /** Creates a source for some rows of a corpus, skipping unsure ones. The recipe must not need an IDF. */
+    public RowDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, FeatureRecipe recipe) {
+        this.rows = rows.stream().filter(row -> row.counts()).toList();
+        this.extractor = NamedFeatures.compile(recipe);
+        String files = corpus.hashes().toString().replace('\n', ' ');
+        this.provenance = new SimpleDataSourceProvenance(DESCRIPTION + files + "\n" + recipe, FACTORY);
+    }
+
+    /** Finds the recipe of a source of this class. Splitters and views nest the provenance of their source. */
+    public static Optional<FeatureRecipe> recipeIn(Provenance provenance) {
+        if (provenance instanceof StringProvenance text && text.getValue().startsWith(DESCRIPTION)) {
+            return Optional.of(FeatureRecipe.parse(
+                    text.getValue().substring(text.getValue().indexOf('\n'))));
+        }
+        return provenance instanceof ObjectProvenance object
+                ? StreamSupport.stream(object.spliterator(), false)
+                        .flatMap(field -> recipeIn(field.getB()).stream())
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** Returns one unlabelled example per paragraph, with each feature under its name and its alias. */
+    public static List<Example<Label>> unlabelled(Article article, FeatureRecipe recipe) {
+        FeatureExtractor extractor = NamedFeatures.compile(recipe);
+        Page page = new Page();
+        page.open(article, extractor.tokenizer());
+        return IntStream.range(0, article.paragraphs().size())
+                .mapToObj(paragraph -> example(LabelFactory.UNKNOWN_LABEL, extractor, page, paragraph))
+                .map(FeatureAliases::forPrediction)
+                .toList();
+    }
+
+    private static Example<Label> example(Label label, FeatureExtractor extractor, Page page, int paragraph) {
+        List<Feature> features = NamedFeatures.of(extractor, page, paragraph, "");
+        features.add(new Feature("constant", 1));
+        return new ArrayExample<>(label, features);
+    }
+
+    @Override
+    public Iterator<Example<Label>> iterator() {
+        Page page = new Page();
+        return IntStream.range(0, rows.size()).mapToObj(r -> example(r, page)).iterator();
+    }
+
+    /** Converts a row. The page must have been used for the row before it. */
+    private Example<Label> example(int r, Page page) {
+        var row = rows.get(r);
+        if (r == 0 || !row.article().equals(rows.get(r - 1).article())) {
+            page.open(row.article(), extractor.tokenizer());
+        }
+        return example(new Label(row.label()), extractor, page, row.paragraph());
+    }
+
+    @Override
+    public LabelFactory getOutputFactory() {
+        return FACTORY;
+    }
+
+    @Override
+    public DataSourceProvenance getProvenance() {
+        return provenance;
+    }
+}
