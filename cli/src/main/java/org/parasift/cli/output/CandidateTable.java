@@ -9,6 +9,7 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.result.ModelSelection.Candidate;
+import org.parasift.train.internal.text.TextTable;
 
 /**
  * Formats the held-out scores of the models that a fine-tuning run compared.
@@ -34,7 +35,7 @@ record CandidateTable(
         if (selection.candidates().stream().anyMatch(one -> one.unseenSites().isPresent())) {
             addRemovals(rows, "unseen sites: ", selection, Candidate::unseenSites);
         }
-        ScoreTable.table(text, rows);
+        TextTable.append(text, rows);
         return text.toString();
     }
 

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.eval.PairedComparison;
+import org.parasift.train.internal.text.TextTable;
 import org.parasift.train.internal.tuning.StoryLoss;
 
 /** Formats the comparison of two models. */
@@ -32,7 +33,7 @@ public final class ComparisonText {
                 "-")));
         String ranking = isMacro ? "macro average precision" : "average precision";
         table.add(row(ranking, comparison.averagePrecision(), comparison.units()));
-        ScoreTable.table(text, table);
+        TextTable.append(text, table);
         return text + "\nonly " + one + " is correct on " + NumberFormats.count(comparison.onlyA(), "row") + ", only "
                 + other
                 + " on " + NumberFormats.count(comparison.onlyB(), "row") + "; McNemar's exact test: p "

@@ -3,7 +3,6 @@ package org.parasift.cli.output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +11,8 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;
+import org.parasift.train.internal.text.LabelTable;
+import org.parasift.train.internal.text.TextTable;
 
 /** Formats the results of multi-label models. */
 public final class MultiLabelText {
@@ -66,29 +67,22 @@ public final class MultiLabelText {
     /** Formats the averages, and the scores of the most frequent labels. */
     public static String scores(MultiLabelScores scores, int maxLabels) {
         StringBuilder text = new StringBuilder("How well the labels are predicted overall (1 is perfect)\n");
-        ScoreTable.table(
+        TextTable.append(
                 text,
                 List.of(
                         List.of("micro F1", NumberFormats.score(scores.microF1())),
                         List.of("macro F1", NumberFormats.score(scores.macroF1())),
                         List.of("all labels right", NumberFormats.score(scores.subsetAccuracy()))));
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("label", "precision", "recall", "F1", "texts"));
+        LabelTable table = new LabelTable("F1", "texts");
         scores.perLabel().entrySet().stream()
                 .sorted(Comparator.comparingLong(label -> -label.getValue().actual()))
                 .limit(maxLabels)
-                .forEach(label -> rows.add(row(label.getKey(), label.getValue())));
-        ScoreTable.table(text.append("\nHow well each label is predicted\n"), rows);
+                .forEach(label -> {
+                    MultiLabelScores.Counts of = label.getValue();
+                    table.add(label.getKey(), of.precision(), of.recall(), of.f1(), of.actual());
+                });
+        text.append("\nHow well each label is predicted\n" + table + "\n");
         int omitted = scores.perLabel().size() - maxLabels;
         return text + (omitted > 0 ? "and " + NumberFormats.count(omitted, "rarer label") + "\n" : "");
-    }
-
-    private static List<String> row(String label, MultiLabelScores.Counts counts) {
-        return List.of(
-                label,
-                NumberFormats.score(counts.precision()),
-                NumberFormats.score(counts.recall()),
-                NumberFormats.score(counts.f1()),
-                Long.toString(counts.actual()));
     }
 }

@@ -11,6 +11,8 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.text.LabelTable;
+import org.parasift.train.internal.text.TextTable;
 
 /** Formats an evaluation as text tables. */
 public final class ScoreTable {
@@ -67,7 +69,7 @@ public final class ScoreTable {
             scores.perKind()
                     .forEach((kind, of) ->
                             rows.add(List.of(kind, NumberFormats.score(of.recall()), Long.toString(of.support()))));
-            table(text, rows);
+            TextTable.append(text, rows);
             text.append('\n');
         }
         evaluation.decided().ifPresent(decided -> decisions(text, decided));
@@ -76,19 +78,13 @@ public final class ScoreTable {
     }
 
     private static void labels(StringBuilder text, Scores scores, Predicate<String> isListed, String f1) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("label", "precision", "recall", f1, "rows"));
+        LabelTable table = new LabelTable(f1, "rows");
         scores.perLabel().forEach((label, of) -> {
             if (isListed.test(label)) {
-                rows.add(List.of(
-                        label,
-                        NumberFormats.score(of.precision()),
-                        NumberFormats.score(of.recall()),
-                        NumberFormats.score(of.f1()),
-                        Long.toString(of.support())));
+                table.add(label, of.precision(), of.recall(), of.f1(), of.support());
             }
         });
-        table(text, rows);
+        text.append(table).append('\n');
     }
 
     private static String averages(Scores scores) {
@@ -116,7 +112,7 @@ public final class ScoreTable {
             given.values().forEach(count -> row.add(Long.toString(count)));
             rows.add(row);
         });
-        table(text, rows);
+        TextTable.append(text, rows);
         text.append('\n');
     }
 
@@ -131,7 +127,7 @@ public final class ScoreTable {
             long spam = counts.spam(decision);
             rows.add(List.of(decision.toString(), Long.toString(all), Long.toString(spam), Long.toString(all - spam)));
         }
-        table(text, rows);
+        TextTable.append(text, rows);
         text.append("thresholds: " + Figures.thresholds(decided.policy()) + "\n" + removals(decided) + "\n");
     }
 
@@ -161,7 +157,7 @@ public final class ScoreTable {
         rows.add(head);
         rows.add(row("this model", evaluation.scores()));
         evaluation.baselines().forEach((rule, scores) -> rows.add(row(rule, scores)));
-        table(text, rows);
+        TextTable.append(text, rows);
     }
 
     private static List<String> row(String name, Scores scores) {
@@ -171,22 +167,5 @@ public final class ScoreTable {
             scores.perLabel().values().forEach(of -> row.add(NumberFormats.score(of.f1())));
         }
         return row;
-    }
-
-    /** Appends a table whose first column is left-aligned and whose others are right-aligned. */
-    public static void table(StringBuilder text, List<List<String>> rows) {
-        int[] width = new int[rows.get(0).size()];
-        for (List<String> row : rows) {
-            for (int c = 0; c < width.length; c++) {
-                width[c] = Math.max(width[c], row.get(c).length());
-            }
-        }
-        for (List<String> row : rows) {
-            for (int c = 0; c < width.length; c++) {
-                String pad = " ".repeat(width[c] - row.get(c).length());
-                text.append(c == 0 ? row.get(c) + pad : "  " + pad + row.get(c));
-            }
-            text.append('\n');
-        }
     }
 }

@@ -10,6 +10,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.eval.Tuning;
+import org.parasift.train.internal.text.TextTable;
 
 /** Formats the result of {@code parasift tune}. */
 public final class TuningText {
@@ -58,7 +59,7 @@ public final class TuningText {
         for (int i = 0; i < METRICS.size(); i++) {
             table.add(List.of(METRICS.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
         }
-        ScoreTable.table(text, table);
+        TextTable.append(text, table);
         text.append("\n" + bound(tuning, known) + "\nresult    " + result(tuning, own, known) + "\n");
         evaluation.decided().map(Evaluation.Decided::counts).ifPresent(before -> {
             text.append(warning("on-topic recall", before.kept(), after.kept()));

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 import org.parasift.train.internal.text.SeveralLabels;
 
@@ -77,6 +80,13 @@ public record Corpus(
                 : Optional.of(
                         accepted + " of " + rows.size() + " labels are accepted model suggestions, so scores on them"
                                 + " are not an independent test (label a test set with 'parasift label --blind')");
+    }
+
+    /** {@return the site of each article by its ID, or an empty string if it has none} */
+    public Map<String, String> sites() {
+        Map<String, String> sites = new LinkedHashMap<>();
+        examples.forEach(row -> sites.putIfAbsent(row.article().id(), row.site()));
+        return Collections.unmodifiableMap(sites);
     }
 
     /** Returns this corpus without the articles that have the given IDs. */
@@ -172,5 +182,16 @@ public record Corpus(
                         "one label; to allow several, train with --multi-label");
             }
         }
+    }
+
+    /** Returns a summary, such as {@code seeds: 120 paragraphs in 5 articles (on-topic 90, spam 30)}. */
+    @Override
+    public String toString() {
+        List<Example> rows = counted();
+        String size = plain
+                ? NumberFormats.count(rows.size(), "text")
+                : NumberFormats.count(rows.size(), "paragraph") + " in "
+                        + NumberFormats.count(articles.size(), "article");
+        return name + ": " + size + LabelCounts.inParentheses(rows.stream().map(Example::label));
     }
 }

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 import org.parasift.train.internal.text.SeveralLabels;
 
@@ -202,5 +203,12 @@ public final class MultiLabelCorpus {
     /** Returns the distinct labels of all texts, sorted. */
     public List<String> labels() {
         return labels;
+    }
+
+    /** Returns a summary, such as {@code tags.csv: 60 texts (grain 41, trade 28)}. */
+    @Override
+    public String toString() {
+        return texts.name() + ": " + NumberFormats.count(size(), "text")
+                + LabelCounts.inParentheses(labelSets.stream().flatMap(List::stream));
     }
 }

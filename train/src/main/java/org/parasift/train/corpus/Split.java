@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.parasift.text.Article;
+import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.train.internal.text.ArticleGroups;
 import org.parasift.train.internal.text.Clusters;
 import org.parasift.train.internal.text.Shingles;
 
@@ -30,82 +30,72 @@ public record Split(String name, List<List<Example>> parts, int groups) {
 
     private static final int FOLDS = 5;
 
-    /** A line that appears in this many articles counts as boilerplate. */
-    private static final int RECURS = 3;
-
+    /**
+     * Copies the folds.
+     *
+     * @param name the unit that is held out
+     * @param parts the rows of each fold
+     * @param groups the number of groups
+     */
     public Split {
         parts = parts.stream().map(List::copyOf).toList();
     }
 
-    /** Returns the default folds: {@link #byArticle} for articles and {@link #byText} for standalone texts. */
+    /**
+     * Returns the default folds: {@link #byArticle} for articles and {@link #byText} for standalone texts.
+     *
+     * @param corpus the labelled data
+     * @param seed the random seed
+     * @return the folds
+     */
     public static Split of(Corpus corpus, long seed) {
         return corpus.plain() ? byText(corpus, FOLDS, seed) : byArticle(corpus, seed);
     }
 
-    /** Splits by near-duplicate cluster into up to ten folds of similar size. */
+    /**
+     * Splits by near-duplicate cluster into up to ten folds of similar size.
+     *
+     * @param corpus the labelled data
+     * @param seed the random seed
+     * @return the folds
+     */
     public static Split byArticle(Corpus corpus, long seed) {
         return grouped("article", corpus, Clusters.discountingReplies(corpus.articles(), false), seed);
     }
 
     /**
-     * Splits like {@link #byArticle}, but ignores lines that appear in {@value #RECURS} or more articles, since a
-     * shared footer would put a whole site in one fold. Articles that consist mostly of such lines are compared in
-     * full.
+     * Splits like {@link #byArticle}, but ignores lines that appear in three or more articles, since a shared footer
+     * would put a whole site in one fold. Articles that consist mostly of such lines are compared in full.
+     *
+     * @param corpus the labelled data
+     * @param seed the random seed
+     * @return the folds
      */
     public static Split withinSite(Corpus corpus, long seed) {
-        return grouped("article", corpus, stories(corpus), seed);
-    }
-
-    /** Returns the first article of each article's cluster, ignoring recurring lines. */
-    public static int[] stories(Corpus corpus) {
-        Map<String, Integer> articles = new HashMap<>();
-        for (Article article : corpus.articles()) {
-            lines(article).distinct().forEach(line -> articles.merge(line, 1, Integer::sum));
-        }
-        List<Article> stories = corpus.articles().stream()
-                .map(article -> story(article, articles))
-                .toList();
-        return Clusters.discountingReplies(stories, false);
-    }
-
-    /** Removes the lines that appear in {@value #RECURS} or more articles, unless less than half of the article would remain. */
-    private static Article story(Article article, Map<String, Integer> articles) {
-        List<String> own = lines(article)
-                .filter(line -> articles.getOrDefault(line, 0) < RECURS)
-                .toList();
-        Article story = Article.of(article.id(), own);
-        return story.text().length() * 2 < article.text().length() ? article : story;
-    }
-
-    private static Stream<String> lines(Article article) {
-        return article.paragraphs().stream().map(article::text);
+        return grouped("article", corpus, ArticleGroups.byStory(corpus.articles()), seed);
     }
 
     /**
      * Splits by site, to measure performance on unseen sites. Sites that share near-duplicate articles stay together,
      * and an article without a site counts as its own site.
+     *
+     * @param corpus the labelled data
+     * @param seed the random seed
+     * @return the folds
      */
     public static Split bySite(Corpus corpus, long seed) {
-        return grouped("site", corpus, sites(corpus, Clusters.discountingReplies(corpus.articles(), false)), seed);
+        int[] clusters = Clusters.discountingReplies(corpus.articles(), false);
+        return grouped("site", corpus, ArticleGroups.bySite(corpus.articles(), corpus.sites(), clusters), seed);
     }
 
-    /** Returns the first article of each article's site. Sites that share a cluster are merged. */
-    public static int[] sites(Corpus corpus, int[] cluster) {
-        Map<String, String> siteOf = new HashMap<>();
-        corpus.examples().forEach(row -> siteOf.putIfAbsent(row.article().id(), row.site()));
-        Map<String, Integer> firstOfSite = new HashMap<>();
-        Clusters sites = new Clusters(cluster.length);
-        for (int a = 0; a < cluster.length; a++) {
-            sites.join(a, cluster[a]);
-            String site = siteOf.getOrDefault(corpus.articles().get(a).id(), "");
-            if (!site.isEmpty()) {
-                sites.join(a, firstOfSite.merge(site, a, Math::min));
-            }
-        }
-        return sites.first();
-    }
-
-    /** Splits standalone texts into stratified folds, keeping near-duplicates together. */
+    /**
+     * Splits standalone texts into stratified folds, keeping near-duplicates together.
+     *
+     * @param corpus the labelled data
+     * @param folds the number of folds; there are fewer if there are fewer texts
+     * @param seed the random seed
+     * @return the folds
+     */
     public static Split byText(Corpus corpus, int folds, long seed) {
         Map<Integer, List<Example>> groups = groups(corpus, Clusters.of(corpus.articles(), true));
         // Stratify by the label of each group's first row.
@@ -114,37 +104,40 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return new Split("text", deal(corpus, byLabel.values(), Math.min(folds, groups.size())), groups.size());
     }
 
-    /** Returns the clusters of articles that share text, in corpus order. */
-    public static List<List<Article>> nearDuplicates(Corpus corpus) {
-        int[] cluster = Clusters.discountingReplies(corpus.articles(), corpus.plain());
-        TreeMap<Integer, List<Article>> members = new TreeMap<>();
-        for (int a = 0; a < cluster.length; a++) {
-            members.computeIfAbsent(cluster[a], first -> new ArrayList<>())
-                    .add(corpus.articles().get(a));
-        }
-        return members.values().stream()
-                .filter(own -> own.size() > 1)
-                .map(List::copyOf)
-                .toList();
-    }
-
-    /** Returns the number of folds. */
+    /** {@return the number of folds} */
     public int folds() {
         return parts.size();
     }
 
-    /** Returns the test rows of a fold. */
+    /**
+     * Returns the test rows of a fold.
+     *
+     * @param fold the index of the fold, from 0
+     * @return its own rows
+     */
     public List<Example> test(int fold) {
         return parts.get(fold);
     }
 
-    /** Returns the training rows of a fold: those of all other folds. */
+    /**
+     * Returns the training rows of a fold.
+     *
+     * @param fold the index of the fold, from 0
+     * @return the rows of all other folds
+     */
     public List<Example> train(int fold) {
         return IntStream.range(0, parts.size())
                 .filter(part -> part != fold)
                 .mapToObj(parts::get)
                 .flatMap(List::stream)
                 .collect(Collectors.toList());
+    }
+
+    /** Returns a summary, such as {@code 3 folds by article; rows per fold: 40, 38, 41}. */
+    @Override
+    public String toString() {
+        String sizes = parts.stream().map(part -> Integer.toString(part.size())).collect(Collectors.joining(", "));
+        return NumberFormats.count(folds(), "fold") + " by " + name + "; rows per fold: " + sizes;
     }
 
     private static Split grouped(String name, Corpus corpus, int[] groupOf, long seed) {

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.text.LabelTable;
 
 /**
  * The precision, recall and F1 of multi-label predictions.
@@ -100,7 +102,7 @@ public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Co
 
     /** Returns the mean F1 of the labels, in which rare labels count as much as frequent ones. */
     public double macroF1() {
-        return perLabel.values().stream().mapToDouble(Counts::f1).average().orElse(0);
+        return mean(Counts::f1);
     }
 
     /** Returns the fraction of texts whose predicted labels are exactly their actual ones. */
@@ -119,6 +121,22 @@ public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Co
         ObjectNode labels = json.putObject("perLabel");
         perLabel.forEach((label, counts) -> counts.writeTo(labels.putObject(label)));
         return json;
+    }
+
+    /** Returns a table with the precision, recall, F1 and support of each label, the subset accuracy and the averages. */
+    @Override
+    public String toString() {
+        LabelTable table = new LabelTable("F1", "support");
+        perLabel.forEach((label, of) -> table.add(label, of.precision(), of.recall(), of.f1(), of.actual));
+        Counts all = micro();
+        table.addOverall("subset accuracy", subsetAccuracy(), texts);
+        table.add("micro average", all.precision(), all.recall(), all.f1(), all.actual);
+        table.add("macro average", mean(Counts::precision), mean(Counts::recall), macroF1(), all.actual);
+        return table.toString();
+    }
+
+    private double mean(ToDoubleFunction<Counts> metric) {
+        return perLabel.values().stream().mapToDouble(metric).average().orElse(0);
     }
 
     private static double ratio(long part, long whole) {

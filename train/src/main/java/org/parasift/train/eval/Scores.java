@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import org.parasift.train.internal.metrics.ConfusionMatrix;
 import org.parasift.train.internal.metrics.PredictionTable;
 import org.parasift.train.internal.metrics.WeightedMetrics;
+import org.parasift.train.internal.text.LabelTable;
 
 /**
  * The metrics of a set of predictions.
@@ -131,6 +133,27 @@ public record Scores(
             }
         }
         return byLabel;
+    }
+
+    /** Returns a table with the precision, recall, F1 and support of each label, the accuracy and the macro average. */
+    @Override
+    public String toString() {
+        LabelTable table = new LabelTable("F1", "support");
+        perLabel.forEach((label, of) -> table.add(label, of.precision, of.recall, of.f1, of.support));
+        long rows = perLabel.values().stream().mapToLong(PerLabel::support).sum();
+        table.addOverall("accuracy", accuracy, rows);
+        table.add("macro average", mean(PerLabel::precision), mean(PerLabel::recall), macroF1, rows);
+        return table.toString();
+    }
+
+    /** Averages over the same labels as the macro F1: those that occur or are predicted. */
+    private double mean(ToDoubleFunction<PerLabel> metric) {
+        return labels.stream()
+                .filter(label -> labels.stream().anyMatch(other -> count(label, other) + count(other, label) > 0))
+                .map(this::label)
+                .mapToDouble(metric)
+                .average()
+                .orElse(0);
     }
 
     private static SortedMap<String, PerKind> perKind(List<Prediction> predictions) {

@@ -38,6 +38,7 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.report.Findings;
 import org.parasift.train.internal.report.Report;
+import org.parasift.train.internal.text.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -216,7 +217,7 @@ public final class EvaluateCommand extends BaseCommand {
         rows.add(List.of("label", "average precision"));
         byLabel.forEach((label, value) -> rows.add(List.of(label, NumberFormats.score(value))));
         StringBuilder text = new StringBuilder("\nHow well the probabilities rank each label, at any threshold\n");
-        ScoreTable.table(text, rows);
+        TextTable.append(text, rows);
         return text.toString();
     }
 

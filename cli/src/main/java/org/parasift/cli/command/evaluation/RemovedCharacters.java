@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
-import org.parasift.cli.output.ScoreTable;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.text.TextTable;
 
 /**
  * Measures how much text {@code clean} removes from the rows of each label. Unlike the metrics for rows, it includes the
@@ -69,7 +69,7 @@ record RemovedCharacters(SortedMap<String, Counts> byLabel) {
                 String.format(Locale.ROOT, "%.4f", counts.fraction()),
                 Long.toString(counts.segments))));
         StringBuilder text = new StringBuilder("How much of each label's text cleaning removes\n");
-        ScoreTable.table(text, rows);
+        TextTable.append(text, rows);
         return text.toString();
     }
 

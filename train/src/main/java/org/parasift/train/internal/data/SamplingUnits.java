@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Split;
+import org.parasift.train.internal.text.ArticleGroups;
 import org.parasift.train.internal.text.Clusters;
 
 /**
@@ -28,11 +28,12 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
 
     /** Groups a corpus into units. If {@code sites} is false, results apply only to new articles from the same sites. */
     public static SamplingUnits of(Corpus corpus, boolean sites) {
-        int[] story = corpus.plain() ? Clusters.of(corpus.articles(), true) : Split.stories(corpus);
+        int[] story = corpus.plain() ? Clusters.of(corpus.articles(), true) : ArticleGroups.byStory(corpus.articles());
         Set<String> named = corpus.examples().stream().map(Example::site).collect(Collectors.toSet());
         named.remove("");
         boolean bySite = sites && named.size() > 1;
-        Map<String, Integer> unitOf = Clusters.byId(corpus.articles(), bySite ? Split.sites(corpus, story) : story);
+        Map<String, Integer> unitOf = Clusters.byId(
+                corpus.articles(), bySite ? ArticleGroups.bySite(corpus.articles(), corpus.sites(), story) : story);
         return new SamplingUnits(bySite ? "site" : corpus.plain() ? "text" : "article", unitOf);
     }
 

@@ -9,6 +9,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.internal.html.Html;
+import org.parasift.train.internal.text.ArticleGroups;
 
 /** Near-duplicate articles and identical rows, which may leak between folds or have conflicting labels. */
 record DuplicateSection(ReportData report) {
@@ -19,7 +20,8 @@ record DuplicateSection(ReportData report) {
 
     View view() {
         List<Example> counted = report.corpus().counted();
-        List<List<Article>> clusters = Split.nearDuplicates(report.corpus());
+        List<List<Article>> clusters = ArticleGroups.nearDuplicates(
+                report.corpus().articles(), report.corpus().plain());
         int inside = clusters.stream().mapToInt(List::size).sum();
         List<List<Example>> found = counted.stream()
                 .collect(Collectors.groupingBy(Example::text, LinkedHashMap::new, Collectors.toList()))
