@@ -7,8 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
