@@ -7,6 +7,8 @@ import java.util.Set;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.network.Output;
+import org.parasift.classify.internal.pipeline.safeguard.Caption;
+import org.parasift.classify.internal.pipeline.safeguard.NoticeWording;
 import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.RuleScorer;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;

@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.pipeline.pass;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -12,6 +11,11 @@ import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
+import org.parasift.classify.internal.pipeline.safeguard.Guarded;
+import org.parasift.classify.internal.pipeline.safeguard.Safeguards;
+import org.parasift.classify.internal.pipeline.safeguard.SetApart;
+import org.parasift.classify.internal.pipeline.safeguard.StoryForm;
+import org.parasift.classify.internal.pipeline.safeguard.Suspect;
 import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.RuleScorer;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
@@ -57,16 +61,18 @@ public final class EndingPass implements Pass {
         }
         List<Unit> raised = select(table, endOfStory(table, run));
         if (!raised.isEmpty() && hasEnoughStory(table, run, raised)) {
-            // List items, headings and tables may be the story's own notes and references.
-            BitSet setApart = SetApart.inText(layout, source);
-            raised.stream()
-                    // Inside a line, nothing shows where a prompt ends and the story resumes.
-                    .filter(unit -> isWholeLine(layout.kind(unit.index)))
-                    .filter(unit -> !setApart.get(unit.index) && !StoryForm.hasBullet(text(unit)))
-                    .forEach(unit -> raise(unit, table));
+            StoryForm form = StoryForm.ofAll(
+                    network.text().page()::paragraphText, table.size(), SetApart.inText(layout, source)::get);
+            for (Unit unit : raised) {
+                Suspect line = Suspect.at(form, unit.index, !isWholeLine(layout.kind(unit.index)));
+                if (!Safeguards.protect(line, Guarded.ENDING)) {
+                    raise(unit, table);
+                }
+            }
         }
     }
 
+    /** Inside a line, nothing shows where a prompt ends and the story resumes. */
     private static boolean isWholeLine(Segment.Kind kind) {
         return kind == Segment.Kind.LINE || kind == Segment.Kind.LITERAL;
     }
@@ -160,7 +166,7 @@ public final class EndingPass implements Pass {
 
     /** An appeal is prose in which the publisher addresses the reader. A button or a banner has no continuation. */
     private boolean continuesAppeal(Unit prompt, List<Unit> lines) {
-        return isSentence(prompt) && lines.stream().map(this::text).anyMatch(StoryForm::hasFirstOrSecondPerson);
+        return isSentence(prompt) && lines.stream().map(this::text).anyMatch(Suspect::hasFirstOrSecondPerson);
     }
 
     private boolean isSentence(Unit unit) {

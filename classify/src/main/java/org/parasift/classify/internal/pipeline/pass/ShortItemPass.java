@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.pipeline.safeguard.NoticeWording;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.DecisionCause;

@@ -23,10 +23,13 @@ import org.parasift.classify.internal.parts.unrelated.Regressions;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.classify.internal.parts.unrelated.WordingModel;
+import org.parasift.classify.internal.pipeline.safeguard.Guarded;
+import org.parasift.classify.internal.pipeline.safeguard.NoticeWording;
+import org.parasift.classify.internal.pipeline.safeguard.Safeguards;
+import org.parasift.classify.internal.pipeline.safeguard.Suspect;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
 import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
-import org.parasift.classify.internal.pipeline.score.Protection;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.score.UnknownLanguageScorer;
 import org.parasift.classify.internal.pipeline.score.UnrelatedScorer;
@@ -50,7 +53,7 @@ public final class SingleParagraphPass implements Pass {
     private final UnaryOperator<String> identifier;
     private final UnitScores scores;
     private final DecisionPolicy policy;
-    private final double pitchPenalty;
+    private final PassSettings settings;
 
     /** Whether a doubtful topic raises the probability, as in formats 8 and 9. */
     private final boolean hasFloor;
@@ -65,7 +68,7 @@ public final class SingleParagraphPass implements Pass {
             PassSettings settings) {
         NetworkScorer weights = (NetworkScorer) network.model().scorer();
         this.policy = policy;
-        this.pitchPenalty = settings.get(PassSetting.PITCH_ANY_TOPIC);
+        this.settings = settings;
         this.hasFloor =
                 model.wording().isEmpty() && policy.decide(Logistic.of(UnrelatedScorer.DOUBTFUL)) != Decision.DROP;
         this.network = network;
@@ -164,13 +167,13 @@ public final class SingleParagraphPass implements Pass {
             kinds.add(new UnrelatedScorer(
                     reader, Target.UNRELATED, wording.softNews().get(), inputs));
         } else {
-            kinds.add(new UnrelatedScorer(reader, Target.PITCH, wording.pitch().plus(-pitchPenalty), inputs));
+            double penalty = settings.get(PassSetting.PITCH_ANY_TOPIC);
+            kinds.add(new UnrelatedScorer(reader, Target.PITCH, wording.pitch().plus(-penalty), inputs));
         }
         UnrelatedScorer anyKind = sumOfOdds(kinds);
         anyKind.select(0, table.size() - 1);
-        if (anyKind.isPitch() && ReportedAppeal.matches(text())) {
-            // A fixed penalty, because a ceiling would give all such paragraphs the same probability.
-            anyKind.protect(new Protection(Protection.Kind.STORY_FORM, pitchPenalty, pitchPenalty));
+        if (anyKind.isPitch()) {
+            anyKind.protect(Safeguards.protection(Suspect.alone(text()), Guarded.SINGLE, settings));
         }
         scores.compute(anyKind, 0);
 

@@ -29,6 +29,11 @@ import org.parasift.classify.internal.parts.unrelated.StoryPitches;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.WordPairs;
+import org.parasift.classify.internal.pipeline.safeguard.Guarded;
+import org.parasift.classify.internal.pipeline.safeguard.Safeguards;
+import org.parasift.classify.internal.pipeline.safeguard.SetApart;
+import org.parasift.classify.internal.pipeline.safeguard.StoryForm;
+import org.parasift.classify.internal.pipeline.safeguard.Suspect;
 import org.parasift.classify.internal.pipeline.score.MarkupScorer;
 import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.Protection;
@@ -186,34 +191,38 @@ public final class UnrelatedPass implements Pass {
             return List.of();
         }
 
-        Safeguards safeguards = safeguards(table, story, opensSoftly);
+        StoryForm form = form(table, story, opensSoftly);
         List<UnrelatedScorer> scorers = new ArrayList<>();
-        for (StoryInputs.Suspect suspect : suspects) {
-            UnrelatedScorer own = asUnrelated(table, story, suspect);
-            own.setTuning(changes[suspect.position()]);
-            own.protect(safeguards.of(suspect, own.content(), knowsLanguage));
+        for (StoryInputs.Suspect found : suspects) {
+            UnrelatedScorer own = asUnrelated(table, story, found);
+            Suspect suspect = Suspect.unrelated(form, found, own.content(), knowsLanguage, settings);
+            own.setTuning(changes[found.position()]);
+            own.protect(Safeguards.protection(suspect, Guarded.unrelated(own.content()), settings));
             scorers.add(own);
         }
-        for (StoryPitches.Suspect suspect : likePitches) {
-            UnrelatedScorer own = asPitch(table, story, suspect);
+        for (StoryPitches.Suspect found : likePitches) {
+            UnrelatedScorer own = asPitch(table, story, found);
             String paragraph = reader.page().paragraphText(own.paragraph());
-            own.setTuning(changes[suspect.position()]);
-            own.protect(safeguards.of(suspect, pitches.orElseThrow().isMixed(suspect, paragraph)));
+            Suspect suspect = Suspect.pitch(form, found, pitches.orElseThrow().isMixed(found, paragraph));
+            own.setTuning(changes[found.position()]);
+            own.protect(Safeguards.protection(suspect, Guarded.PITCH, settings));
             scorers.add(own);
         }
         return scorers;
     }
 
-    private Safeguards safeguards(UnitTable table, Story story, boolean opensSoftly) {
-        StoryForm form = new StoryForm(
-                story.reader.page(), story.paragraphs, table.settings().title(), opensSoftly);
+    private StoryForm form(UnitTable table, Story story, boolean opensSoftly) {
         IntPredicate isSetApart = story.markup.get();
-        return new Safeguards(
-                settings,
-                form,
-                position -> isSetApart.test(story.firstUnit + story.paragraphs[position]),
-                paragraph -> pitches.isPresent() && pitches.get().isPitch(paragraph),
-                isGeopolitics(table));
+        StoryForm.Outline outline = new StoryForm.Outline(
+                table.settings().title(),
+                isGeopolitics(table),
+                opensSoftly,
+                paragraph -> pitches.isPresent() && pitches.get().isPitch(paragraph));
+        return new StoryForm(
+                story.reader.page()::paragraphText,
+                story.paragraphs,
+                paragraph -> isSetApart.test(story.firstUnit + paragraph),
+                outline);
     }
 
     private static UnrelatedScorer asUnrelated(UnitTable table, Story story, StoryInputs.Suspect suspect) {

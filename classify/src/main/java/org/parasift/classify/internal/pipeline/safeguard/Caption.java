@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline.pass;
+package org.parasift.classify.internal.pipeline.safeguard;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +18,9 @@ import org.parasift.classify.internal.text.lines.LineForm;
  * @param end the end of its units, exclusive
  * @param linksToPage whether the image links to something other than a picture, as a teaser does
  */
-record Caption(int image, int first, int end, boolean linksToPage) {
+public record Caption(int image, int first, int end, boolean linksToPage) {
     /** The start of an image line. The group is the bracket of a link around the image. */
     private static final Pattern IMAGE = Pattern.compile("[\\s>*_+-]*+(\\[\\s*+)?!\\[");
-
-    private static final Pattern PICTURE_FILE = Pattern.compile("(?i)\\.(?:jpe?g|png|gif|webp|avif)\\b");
 
     private static final Pattern LINK = Pattern.compile("\\[([^\\[\\]]++)][(\\[]");
 
@@ -38,12 +36,8 @@ record Caption(int image, int first, int end, boolean linksToPage) {
     /** A line of up to this length, such as a credit, may separate an image from its caption. */
     private static final int LONGEST_CREDIT = 60;
 
-    /** The start of a word that is neither a name nor usual in a credit. */
-    private static final Pattern ORDINARY_WORD = Pattern.compile(
-            "(?<!\\S)(?!(?:photo|image|credit|file|courtesy|handout|by|via|for|of|the|and)\\b)[\\p{Ll}\\p{Lo}]");
-
     /** Finds the captions of an article, given its source text. */
-    static List<Caption> findAll(UnitLayout units, String source) {
+    public static List<Caption> findAll(UnitLayout units, String source) {
         List<Caption> captions = new ArrayList<>();
         List<SourceRange> ranges = units.ranges();
         for (int i = 0; i < ranges.size(); i++) {
@@ -81,8 +75,8 @@ record Caption(int image, int first, int end, boolean linksToPage) {
         if (!start.lookingAt() || units.layout().text(image).length() > MAX_LENGTH) {
             return Optional.empty();
         }
-        boolean linksToPage =
-                start.group(1) != null && !PICTURE_FILE.matcher(markdown).find(markdown.lastIndexOf(']') + 1);
+        boolean linksToPage = start.group(1) != null
+                && !Wordlist.PICTURE_FILE.matcher(markdown).find(markdown.lastIndexOf(']') + 1);
         return beside(units, image, 1, linksToPage)
                 .or(() -> beside(units, image, -1, linksToPage))
                 .or(() -> beside(units, image, 2, linksToPage)
@@ -123,12 +117,12 @@ record Caption(int image, int first, int end, boolean linksToPage) {
     }
 
     /** Returns whether the description adds more than a credit to the paragraph. */
-    boolean descriptionSaysMore(UnitLayout units) {
+    public boolean descriptionSaysMore(UnitLayout units) {
         String text = paragraphLetters(units);
         int start = letters(units, image).indexOf(text);
         String description = units.layout().text(image);
         return start >= 0
-                && ORDINARY_WORD
+                && Wordlist.ORDINARY_WORD
                         .matcher(description)
                         .results()
                         .mapToInt(word ->
@@ -137,8 +131,8 @@ record Caption(int image, int first, int end, boolean linksToPage) {
     }
 
     /** Returns whether the paragraph could be the name beside a portrait or a logo. */
-    boolean isName(UnitLayout units) {
-        return !ORDINARY_WORD.matcher(units.layout().text(first)).find();
+    public boolean isName(UnitLayout units) {
+        return !Wordlist.ORDINARY_WORD.isIn(units.layout().text(first));
     }
 
     private String paragraphLetters(UnitLayout units) {
@@ -161,7 +155,7 @@ record Caption(int image, int first, int end, boolean linksToPage) {
     }
 
     /** Returns whether a unit of the paragraph is in the description, unlike a credit that was divided from it. */
-    boolean describes(UnitLayout units, int unit) {
+    public boolean describes(UnitLayout units, int unit) {
         String description = letters(units, image);
         String text = letters(units, unit);
         return unit == first || description.contains(text) || text.contains(description);

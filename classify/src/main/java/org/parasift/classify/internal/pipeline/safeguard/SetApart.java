@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.pipeline.pass;
+package org.parasift.classify.internal.pipeline.safeguard;
 
 import java.util.BitSet;
 import java.util.Set;
@@ -12,7 +12,7 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /** Finds the headings, tables, list items, quotations and captions that markup sets apart from the running text. */
-final class SetApart {
+public final class SetApart {
     private static final Set<String> ELEMENTS = Set.of(
             "h1", "h2", "h3", "h4", "h5", "h6", "blockquote", "figure", "li", "dd", "pre", "td", "th", "caption");
 
@@ -24,7 +24,7 @@ final class SetApart {
     private SetApart() {}
 
     /** Returns such units of a text or of Markdown. */
-    static BitSet inText(UnitLayout units, Article source) {
+    public static BitSet inText(UnitLayout units, Article source) {
         BitSet found = new BitSet();
         Layout layout = units.layout();
         // A spam comment that starts in lower case may have been joined to the headline.
@@ -48,7 +48,7 @@ final class SetApart {
     }
 
     /** Returns whether a block of a web page is set apart. */
-    static boolean inPage(PageTree page, int block) {
+    public static boolean inPage(PageTree page, int block) {
         PageTree.Element element = page.elements().get(page.blocks().get(block).element());
         boolean isFound = false;
         for (int i = 0; i < NEAREST_ELEMENTS; i++) {
