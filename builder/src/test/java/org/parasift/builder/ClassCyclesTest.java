@@ -28,7 +28,7 @@ import org.parasift.classify.Model;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
-import org.parasift.train.TrainRun;
+import org.parasift.train.Training;
 
 /**
  * No class depends on itself through other classes, in any module, so the code can be read one class at a time from the bottom up. A
@@ -42,9 +42,7 @@ class ClassCyclesTest {
             // FeatureRecipe.compile() gives an extractor, FeatureExtractor.recipe() its recipe.
             Set.of(
                     "org.parasift.features.internal.recipe.FeatureExtractor",
-                    "org.parasift.features.internal.recipe.FeatureRecipe"),
-            // Choice.of takes TrainRun.Settings, TrainRun.run takes a Choice.
-            Set.of("org.parasift.train.Choice", "org.parasift.train.TrainRun"));
+                    "org.parasift.features.internal.recipe.FeatureRecipe"));
 
     private static final Pattern USE =
             Pattern.compile("\\s+(org\\.parasift\\.[\\w.]+)\\S*\\s+->\\s+(org\\.parasift\\.[\\w.]+).*");
@@ -63,7 +61,7 @@ class ClassCyclesTest {
                         FeatureRecipe.class,
                         Model.class,
                         ArticleIO.class,
-                        TrainRun.class,
+                        Training.class,
                         org.parasift.cli.Main.class,
                         org.parasift.bench.Main.class,
                         QualityCommands.class)

@@ -25,7 +25,7 @@ import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.TemplateFile;
 import org.parasift.text.Article;
-import org.parasift.train.TrainRun;
+import org.parasift.train.Training;
 
 /** The programs of docs/guides/spark.md in Python, where PySpark is installed ({@code PYSPARK_PYTHON} or {@code python3}). */
 class PySparkTest {
@@ -35,7 +35,7 @@ class PySparkTest {
     private static final List<Class<?>> MODULES = List.of(
             SqlFunctions.class,
             Parasift.class,
-            TrainRun.class,
+            Training.class,
             ArticleIO.class,
             org.jsoup.Jsoup.class,
             org.apache.commons.csv.CSVFormat.class,

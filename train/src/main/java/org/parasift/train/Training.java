@@ -2,14 +2,10 @@ package org.parasift.train;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.features.internal.encoder.SentenceEncoder;
@@ -17,6 +13,7 @@ import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -24,19 +21,24 @@ import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.data.LabelledFile;
 import org.parasift.train.internal.eval.Interrupts;
-import org.parasift.train.internal.run.Route;
-import org.parasift.train.internal.run.RunDetails;
-import org.parasift.train.internal.run.TrainingOptions;
+import org.parasift.train.internal.options.NamedRecipe;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.OldTreeModels;
 import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
 
 /**
- * Trains a model on labelled texts or articles. {@code parasift train} uses this class, so both give the same model.
+ * Trains a model on labelled texts or articles. It gives the same model as {@code parasift train}.
  *
  * <pre>{@code
  * TrainingResult result = Training.of(texts, labels).run();
+ * System.out.println(result); // the method, and the scores by label
  * result.classifier().classifyText("The striker scored twice").label();
  * result.save(Path.of("sections.psm"));
  * }</pre>
@@ -53,26 +55,36 @@ import org.tribuo.classification.Label;
  * give the same model on any machine.
  */
 public final class Training {
-    /** Fewer rows with a label of their own are a trial with one example per label. */
-    private static final int MANY_UNIQUE_LABELS = 10;
+    private final TrainingData data;
 
-    private final Corpus corpus;
-    private final @Nullable MultiLabelCorpus multiLabel;
-    private final TrainingOptions options = new TrainingOptions();
-    private final List<String> notes = new ArrayList<>();
+    /** What was skipped or changed in reading the data. */
+    private final List<String> notes;
+
+    private final TrainingOptions.Builder options = TrainingOptions.builder();
+    private int recipes;
+
+    /** An encoder that has yet to be fitted to the texts. */
     private @Nullable SentenceEncoder encoder;
 
-    private Training(Corpus corpus, @Nullable MultiLabelCorpus multiLabel) {
-        this.corpus = corpus;
-        this.multiLabel = multiLabel;
-        notes.addAll(corpus.notices().lines());
-        corpus.suggestionWarning().ifPresent(notes::add);
+    private Training(TrainingData data, List<String> notes) {
+        this.data = data;
+        this.notes = notes;
+    }
+
+    private Training(TrainingData data) {
+        this(
+                data,
+                Stream.concat(data.corpus().notices().lines().stream(), data.corpus().suggestionWarning().stream())
+                        .toList());
     }
 
     /**
      * Prepares to train on texts with one label each. As in a file, a blank text or label is skipped with a warning, and
      * labels that differ only in case or punctuation are merged.
      *
+     * @param texts the texts
+     * @param labels the label of each text
+     * @return a training with the default options
      * @throws IllegalArgumentException if the lists are empty or differ in length, or there is only one label
      * @throws NullPointerException if an element is null; the message has its index
      */
@@ -81,132 +93,190 @@ public final class Training {
     }
 
     /**
-     * Prepares to train on a file or folder of labelled texts or articles, in any format that {@code parasift train} reads.
-     * The columns are found as that command finds them.
+     * Prepares to train on labelled texts or articles in any format that {@code parasift train} reads. The columns are found as
+     * that command finds them.
      *
+     * @param data a file or folder
+     * @return a training with the default options
+     * @throws IOException if the data cannot be read
      * @throws InputException if the data is invalid, or its columns are ambiguous
      */
     public static Training of(Path data) throws IOException {
         LabelledFile<Corpus> file = LabelledFile.read(data);
-        return of(file.corpus()).readFrom(file);
+        return new Training(TrainingData.of(file.corpus(), file.columns()), file.notes());
     }
 
     /**
      * Prepares to train on texts or articles that {@link CorpusReader} has read, for example from columns that you name.
      *
+     * @param corpus the labelled rows
+     * @return a training with the default options
      * @throws InputException if there is only one label, or a row has several
      */
     public static Training of(Corpus corpus) {
-        return new Training(corpus.trainable(), null);
+        return new Training(TrainingData.of(corpus, CsvColumns.USUAL));
     }
 
-    /** Prepares to train on texts with any number of labels each. The lists are checked as in {@link #of(List, List)}. */
+    /**
+     * Prepares to train on texts with any number of labels each. The lists are checked as in {@link #of(List, List)}.
+     *
+     * @param texts the texts
+     * @param labels the labels of each text
+     * @return a training with the default options
+     */
     public static Training ofMultiLabel(List<String> texts, List<? extends Collection<String>> labels) {
         return ofMultiLabel(LabelledLists.multiLabel(texts, labels));
     }
 
-    /** Prepares to train on a file whose label cells are JSON lists, or have {@code ;} between the labels. */
+    /**
+     * Prepares to train on texts with any number of labels each, from a file.
+     *
+     * @param data a file whose label cells are JSON lists, or have {@code ;} between the labels
+     * @return a training with the default options
+     * @throws IOException if the data cannot be read
+     * @throws InputException if the data is invalid, or its columns are ambiguous
+     */
     public static Training ofMultiLabel(Path data) throws IOException {
         LabelledFile<MultiLabelCorpus> file = LabelledFile.readMultiLabel(data);
-        return ofMultiLabel(file.corpus()).readFrom(file);
+        return new Training(TrainingData.of(file.corpus()), file.notes());
     }
 
-    /** Prepares to train on multi-label data that has been read. */
+    /**
+     * Prepares to train on multi-label data that has been read.
+     *
+     * @param corpus the texts with their labels
+     * @return a training with the default options
+     */
     public static Training ofMultiLabel(MultiLabelCorpus corpus) {
-        return new Training(corpus.texts(), corpus);
-    }
-
-    private Training readFrom(LabelledFile<?> file) {
-        options.columns = file.columns();
-        notes.clear(); // those of the file include those of its corpus
-        notes.addAll(file.notes());
-        return this;
+        return new Training(TrainingData.of(corpus));
     }
 
     /**
      * Names the labels that cleaning removes. If the data has two labels, this selects fine-tuning.
      *
+     * @param labels labels of the data
+     * @return this training
      * @throws IllegalArgumentException if a label is not in the data, or none would be kept
      */
     public Training dropLabels(String... labels) {
-        options.dropLabels = LabelOptions.resolve("dropLabels", List.of(labels), corpus.labels());
+        options.labels(new LabelOptions(
+                true,
+                LabelOptions.resolve(
+                        "dropLabels", List.of(labels), data.corpus().labels())));
         return this;
     }
 
     /**
-     * Fine-tunes this model instead of the built-in one. It must be derived from that.
+     * Fine-tunes another model than the built-in one.
      *
+     * @param model a model that is derived from the built-in one
+     * @return this training
      * @throws IllegalArgumentException if it is an old tree model
      */
     public Training startFrom(Model model) {
         OldTreeModels.refuse(Objects.requireNonNull(model, "model"));
-        TrainingOptions.Start base = new TrainingOptions.Start(model, "starting", List.of());
-        options.base = () -> base;
-        options.fineTuningOption = Optional.of("startFrom");
+        StartingModel start = new StartingModel(model, "starting", List.of());
+        options.start(() -> start).fineTuningOption("startFrom");
         return this;
     }
 
-    /** Trains a small linear model, whatever the labels are. A trainer, a recipe or an encoder implies this. */
+    /**
+     * Trains a small linear model, whatever the labels are. A trainer, a recipe or an encoder implies this.
+     *
+     * @return this training
+     */
     public Training fromScratch() {
-        return ruleOutFineTuning("fromScratch");
+        options.scratchOption("fromScratch");
+        return this;
     }
 
-    /** Adds one of Parasift's trainers, such as {@code TrainerSpec.parse("liblinear(cost=3)")}. The best one is used. */
+    /**
+     * Adds one of Parasift's trainers. Of several, the best one is used.
+     *
+     * @param trainer a trainer such as {@code TrainerSpec.parse("liblinear(cost=3)")}
+     * @return this training
+     */
     public Training trainer(TrainerSpec trainer) {
-        options.trainers.add(Objects.requireNonNull(trainer, "trainer"));
-        return ruleOutFineTuning("trainer");
+        options.addTrainer(Objects.requireNonNull(trainer, "trainer")).scratchOption("trainer");
+        return this;
     }
 
     /**
      * Adds a Tribuo trainer. Linear, naive Bayes and XGBoost models are converted to Parasift's format. Any other trainer
-     * must be the only one, and gives a {@link TrainingResult#tribuoModel}. Every fit resets the trainer's invocation count.
+     * must be the only one, and gives a {@link TrainingResult#tribuoModel}.
+     *
+     * @param trainer the trainer, whose invocation count every fit resets
+     * @return this training
      */
     public Training trainer(Trainer<Label> trainer) {
         return trainer(new TrainerSpec.Configured(TrainerConfig.of(trainer)));
     }
 
-    /** Adds a recipe of features, such as one of {@link Recipes}. The best one is used. */
+    /**
+     * Adds a recipe of features. Of several, the best one is used.
+     *
+     * @param recipe a recipe such as {@code FeatureRecipe.texts()}
+     * @return this training
+     */
     public Training recipe(FeatureRecipe recipe) {
-        String name = "custom " + (options.recipes.size() + 1);
-        options.recipes.add(new TrainingOptions.NamedRecipe(name, Objects.requireNonNull(recipe, "recipe")));
-        return ruleOutFineTuning("recipe");
+        Objects.requireNonNull(recipe, "recipe");
+        recipes++;
+        options.addRecipe(new NamedRecipe("custom " + recipes, recipe)).scratchOption("recipe");
+        return this;
     }
 
-    /** Also tries the sentence encoder in a folder, with the folder's own prompt. This requires {@code parasift-encoder}. */
+    /**
+     * Also tries a sentence encoder, with its folder's own prompt. This requires {@code parasift-encoder}.
+     *
+     * @param folder the encoder's files
+     * @return this training
+     */
     public Training encoder(Path folder) {
         return encoder(SentenceEncoder.forTraining(folder, null));
     }
 
-    /** Also tries a sentence encoder that expects a prefix before every text, such as {@code "query: "}. */
+    /**
+     * Also tries a sentence encoder that expects a prefix before every text. This requires {@code parasift-encoder}.
+     *
+     * @param folder the encoder's files
+     * @param prefix the prefix, such as {@code "query: "}
+     * @return this training
+     */
     public Training encoder(Path folder, String prefix) {
         return encoder(SentenceEncoder.forTraining(folder, Objects.requireNonNull(prefix, "prefix")));
     }
 
     private Training encoder(SentenceEncoder opened) {
         encoder = opened;
-        return ruleOutFineTuning("encoder");
+        options.scratchOption("encoder");
+        return this;
     }
 
-    /** Sets the random seed of the folds and the solvers. The default is 1. */
+    /**
+     * Sets the random seed of the folds and the solvers.
+     *
+     * @param seed the seed; the default is 1
+     * @return this training
+     */
     public Training seed(long seed) {
-        options.seed = seed;
+        options.seed(seed);
         return this;
     }
 
-    /** Accepts the labels and the model where {@link #run} would refuse them. An objection to the model becomes a warning. */
+    /**
+     * Accepts the labels and the model where {@link #run} would refuse them. An objection to the model becomes a warning.
+     *
+     * @return this training
+     */
     public Training anyway() {
-        options.anyway = true;
-        return this;
-    }
-
-    private Training ruleOutFineTuning(String option) {
-        options.scratchOption = options.scratchOption.or(() -> Optional.of(option));
+        options.anyway(true);
         return this;
     }
 
     /**
      * Cross-validates and trains the model. Nothing is written or printed.
      *
+     * @return the model with its scores
      * @throws IllegalStateException if the options contradict each other
      * @throws InputException if the data does not suit the options, or a trainer rejects it. Unless you call {@link #anyway},
      *     also if the labels look like ids or seem reversed, or if a fine-tuned model is clearly worse than the one that it
@@ -215,67 +285,23 @@ public final class Training {
      *     and the thread stays interrupted
      */
     public TrainingResult run() {
-        TrainingResult result = runDespiteObjection();
-        if (!options.anyway) {
-            Objections.refuse(corpus, result.details().objection());
-        }
-        return result;
-    }
-
-    /**
-     * Runs the training, and leaves {@link RunDetails#objection} to the caller, who can then show the scores. Not part of the API.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
-    public TrainingResult runDespiteObjection() {
         Interrupts.check();
-        if (!options.anyway) {
-            requireRepeatedLabels();
+        if (encoder != null) {
+            Routes.select(data, options.build()); // refuses wrong labels and options before the slow encoding
+            encoder.fit(
+                    data.corpus().counted().stream().map(Example::text).toList(), (done, total) -> Interrupts.check());
+            options.vectors(VectorTable.ofEncoder(encoder));
+            encoder = null;
         }
-        Route route = multiLabel == null ? Route.of(corpus, options) : Route.ofMultiLabel(options);
-        if (encoder != null
-                && options.vectors
-                        .flatMap(VectorTable::encoder)
-                        .filter(encoder::equals)
-                        .isEmpty()) {
-            encoder.fit(corpus.counted().stream().map(Example::text).toList(), (done, total) -> Interrupts.check());
-            options.vectors = Optional.of(VectorTable.ofEncoder(encoder));
-        }
-        RunDetails details =
-                multiLabel == null ? new Routes(corpus, options).run(route) : Routes.multiLabel(multiLabel, options);
+        TrainingOptions chosen = options.build();
+        Outcome outcome = Routes.select(data, chosen).train(Progress.NONE);
         Interrupts.check();
-        return new TrainingResult(corpus, details, route.reason(), notes);
-    }
-
-    /** Rejects a column of ids or of texts, from which nothing can be learned, and which takes very long to train on. */
-    private void requireRepeatedLabels() {
-        List<List<String>> rows = multiLabel == null
-                ? corpus.counted().stream().map(row -> List.of(row.label())).toList()
-                : IntStream.range(0, multiLabel.size())
-                        .mapToObj(multiLabel::labels)
-                        .toList();
-        Map<String, Long> counts = rows.stream()
-                .flatMap(List::stream)
-                .collect(Collectors.groupingBy(label -> label, Collectors.counting()));
-        long alone = rows.stream()
-                .filter(labels ->
-                        !labels.isEmpty() && labels.stream().allMatch(label -> counts.getOrDefault(label, 0L) == 1))
-                .count();
-        if (alone >= MANY_UNIQUE_LABELS && 2 * alone > rows.size()) {
-            throw corpus.invalid(
-                    counts.size() + " labels for " + rows.size() + " rows, as in a column of ids",
-                    "several rows per label; see --label-column and --text-column, or --anyway");
+        if (!chosen.anyway() && outcome.objection().isPresent()) {
+            throw data.corpus()
+                    .invalid(
+                            outcome.objection().get(),
+                            "labels that improve the model; Training.anyway() accepts these");
         }
-    }
-
-    /**
-     * Returns all options, for the command line. Not part of the API.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
-    public TrainingOptions options() {
-        return options;
+        return new TrainingResult(outcome, notes);
     }
 }

@@ -2,41 +2,36 @@ package org.parasift.train;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
-import org.parasift.train.internal.run.Outcome;
-import org.parasift.train.internal.run.RunDetails;
+import org.parasift.train.internal.wording.JavaWording;
 import org.tribuo.classification.Label;
 
 /**
- * Holds the model of a {@link Training}, with its cross-validated scores. Immutable.
+ * Holds the model of a {@link Training}, with its cross-validated scores. Immutable. Print it for a summary.
  *
  * <p>Most runs give a {@link #classifier}. Multi-label data gives a {@link #multiLabelClassifier}, and a Tribuo trainer
  * whose model cannot be converted gives a {@link #tribuoModel}. Asking for another kind, or for its scores, throws an
  * {@link IllegalStateException} that names the right method.
  */
 public final class TrainingResult {
-    private final Corpus data;
-    private final RunDetails details;
     private final Outcome outcome;
-    private final String reason;
     private final List<String> warnings;
 
-    TrainingResult(Corpus data, RunDetails details, String reason, List<String> notesOnData) {
-        this.data = data;
-        this.details = details;
-        this.outcome = details.outcome();
-        this.reason = reason;
-        this.warnings =
-                Stream.concat(notesOnData.stream(), outcome.warnings().stream()).toList();
+    TrainingResult(Outcome outcome, List<String> notesOnData) {
+        this.outcome = outcome;
+        this.warnings = Stream.concat(notesOnData.stream(), outcome.warnings().stream())
+                .map(JavaWording::of)
+                .toList();
     }
 
     /** {@return a classifier for the model} */
@@ -52,6 +47,8 @@ public final class TrainingResult {
     /**
      * Returns the scores of the predicted labels on held-out rows. After fine-tuning on articles, a paragraph counts as
      * predicted spam only if cleaning removes it.
+     *
+     * @return the cross-validated scores
      */
     public Scores scores() {
         return evaluation().scores();
@@ -81,7 +78,7 @@ public final class TrainingResult {
 
     /** {@return the method of training and why it was selected, as in {@code from scratch, because ...}} */
     public String reason() {
-        return reason;
+        return JavaWording.of(outcome.reason());
     }
 
     /** {@return the rows that were skipped or changed in reading, followed by caveats about the model and its scores} */
@@ -102,17 +99,26 @@ public final class TrainingResult {
         if (!file.toString().endsWith(suffix) && file.toString().matches("(?s).*\\.(psm|tribuo)")) {
             throw new IllegalArgumentException(file + " (expected the suffix " + suffix + " for this model)");
         }
-        outcome.save(file, TrainingOutput.readersOf(data));
+        outcome.save(file, TrainingOutput.readersOf(outcome.corpus()));
     }
 
-    /**
-     * Returns the details of the run, for the command line. Not part of the API.
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
-    public RunDetails details() {
-        return details;
+    /** {@return several lines with the method, the scores as a table by label, and the warnings} */
+    @Override
+    public String toString() {
+        List<String> lines = new ArrayList<>(List.of("Method: " + reason()));
+        if (outcome instanceof Outcome.FineTuning compared) {
+            lines.add("Chosen: " + compared.selection().chosen() + ", because "
+                    + compared.selection().reason());
+        }
+        if (outcome instanceof Outcome.MultiLabel multiLabel) {
+            lines.add("Cross-validated scores:");
+            lines.add(multiLabel.scores().toString().stripTrailing());
+        } else {
+            lines.add(evaluation().onTrainingData() ? "Scores on training data:" : "Cross-validated scores:");
+            lines.add(scores().toString().stripTrailing());
+        }
+        warnings.forEach(warning -> lines.add("Warning: " + warning));
+        return String.join("\n", lines);
     }
 
     private <T extends Outcome> T as(Class<T> kind) {

@@ -2,40 +2,44 @@ package org.parasift.train;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
-import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.data.LabelledFile;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
-import org.parasift.train.internal.run.Outcome;
+import org.parasift.train.internal.route.Routes;
 
-/** Trains and saves models for tests that read the files or the held-out predictions. */
+/** Runs routes directly, for tests that read the held-out predictions or set options that {@code Training} lacks. */
 public final class Runs {
-    static final TrainRun.Settings DEFAULT_SETTINGS = new TrainRun.Settings(
-            CsvColumns.USUAL, Optional.empty(), TrainerSpec.USUAL, 1, false, 0, CalibrationMethod.AUTO);
-
     private Runs() {}
 
-    /** Prepares to train from scratch with one trainer, which is faster than comparing several. */
-    public static Training fromScratch(Path data) throws IOException {
-        return Training.of(data).trainer(TrainerSpec.USUAL).anyway();
+    /** Returns the options for training from scratch with one trainer, which is faster than comparing several. */
+    public static TrainingOptions.Builder oneTrainer() {
+        return TrainingOptions.builder()
+                .addTrainer(TrainerSpec.USUAL)
+                .scratchOption("trainer")
+                .anyway(true);
     }
 
-    /** Runs a training whose model gives each row one label, and saves it. */
-    public static TrainRun.Result saved(Training training, Path file) throws IOException {
-        return saved((Outcome.SingleLabel) training.run().details().outcome(), file);
+    /** Reads data as {@link Training#of(Path)} does. */
+    public static TrainingData read(Path data) throws IOException {
+        LabelledFile<Corpus> file = LabelledFile.read(data);
+        return TrainingData.of(file.corpus(), file.columns());
     }
 
-    static TrainRun.Result saved(Outcome.SingleLabel outcome, Path file) throws IOException {
-        TrainingOutput files = outcome.save(file, TrainingOutput.readersOf(outcome.corpus()));
-        return new TrainRun.Result(
-                outcome.corpus(),
-                outcome.split(),
-                outcome.evaluation(),
-                outcome.predictions(),
-                outcome.model(),
-                outcome.warnings(),
-                files.model(),
-                files.manifest(),
-                files.metrics());
+    /** Trains with {@link #oneTrainer}. */
+    public static Outcome.SingleLabel fromScratch(Path data) throws IOException {
+        return train(read(data), oneTrainer(), Progress.NONE);
+    }
+
+    public static Outcome.SingleLabel train(TrainingData data, TrainingOptions.Builder options, Progress progress) {
+        return (Outcome.SingleLabel) Routes.select(data, options.build()).train(progress);
+    }
+
+    public static TrainingOutput save(Outcome outcome, Path file) throws IOException {
+        return outcome.save(file, TrainingOutput.readersOf(outcome.corpus()));
     }
 }

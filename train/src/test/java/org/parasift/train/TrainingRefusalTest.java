@@ -23,6 +23,8 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.TrainingData;
 
 /** What training, and the model that it gives, refuse to do unasked. */
 class TrainingRefusalTest {
@@ -98,12 +100,15 @@ class TrainingRefusalTest {
     @Test
     void anInterruptEndsTheRunAndRemainsSet() throws IOException {
         Training training = hamAndSpam();
+        TrainingData data = Runs.read(TABLE);
         int[] steps = {0};
-        training.options().progress = (what, done, of) -> {
+        Progress interrupting = (what, done, of) -> {
             steps[0]++;
             Thread.currentThread().interrupt();
         };
         try {
+            assertThatExceptionOfType(CancellationException.class)
+                    .isThrownBy(() -> Runs.train(data, Runs.oneTrainer(), interrupting));
             assertThatExceptionOfType(CancellationException.class).isThrownBy(training::run);
             assertThat(Thread.currentThread().isInterrupted()).isTrue();
             assertThat(steps[0]).isOne();

@@ -11,29 +11,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.finetune.FineTuner;
-import org.parasift.train.internal.run.Route;
+import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.tribuo.classification.dtree.CARTClassificationTrainer;
 import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
@@ -88,17 +83,30 @@ class TrainingTest {
     }
 
     @Test
-    void progressNeverGoesBackAfterTheCandidates() throws IOException {
-        Map<String, Double> steps = new LinkedHashMap<>();
-        Training training = sections();
-        training.options().progress = (what, done, of) -> steps.put(what, (double) done / of);
-        training.run();
+    void aResultPrintsItsMethodScoresAndWarnings() throws IOException {
+        TrainingResult result = sections().run();
+        TrainingResult tags =
+                Training.ofMultiLabel(EXAMPLES.resolve("tags.csv")).run();
 
-        assertThat(steps.keySet())
-                .anyMatch(step -> step.startsWith("trying 2 "))
-                .last()
-                .isEqualTo("writing");
-        assertThat(List.copyOf(steps.values())).isSorted();
+        assertThat(result.toString())
+                .startsWith("Method: from scratch, because there are more than two labels\nCross-validated scores:\n")
+                .contains(result.scores().toString().strip())
+                .endsWith("\nWarning: 30 texts are too few to estimate performance on other data.");
+        assertThat(tags.toString())
+                .startsWith("Method: one linear model per label")
+                .contains(tags.multiLabelScores().toString().strip());
+    }
+
+    @Test
+    void warningsNameJavasMethods() {
+        TrainingResult result = Training.of(
+                        List.of("one", "two", " ", "three", "four"), List.of("ham", "spam", "ham", "ham", "spam"))
+                .run();
+
+        assertThat(result.reason()).endsWith("(see Training.dropLabels)");
+        assertThat(result.warnings()).anyMatch(warning -> warning.contains("CsvColumns.withLabel"));
+        assertThat(result.warnings().get(0)).contains("blank text");
+        assertThat(result.toString()).doesNotContain(" --", "(--");
     }
 
     @Test
@@ -144,33 +152,6 @@ class TrainingTest {
 
         assertThat(result.model().labels()).containsExactly("NA", "sport");
         assertThat(result.warnings().get(0)).contains("blank text", "list:2");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "on-topic spam,    '',   false, FINE_TUNING,  ''",
-        "Geopolitics spam, '',   false, FINE_TUNING,  ''",
-        "keep drop,        drop, false, FINE_TUNING,  ''",
-        "0.0 1.0,          1,    false, FINE_TUNING,  ''",
-        "keep drop,        '',   false, FROM_SCRATCH, ''",
-        "keep drop,        drop, true,  FROM_SCRATCH, 'safely, omit fromScratch.'",
-        "ham spam,         '',   false, FROM_SCRATCH, 'safely, train with --drop-label spam.'",
-        "ad news spam,     '',   false, FROM_SCRATCH, merge the labels into two and train with --drop-label spam",
-        "ad news sport,    ad,   false, FROM_SCRATCH, merge the labels into two and train with --drop-label ad"
-    })
-    void labelsAndOptionsSelectTheRoute(
-            String labels, String drop, boolean fromScratch, Route.Method method, String advice) {
-        List<String> names = List.of(labels.split(" ", -1));
-        Corpus corpus = LabelledLists.singleLabel(
-                names.stream().map(name -> "a text on " + name).toList(), names);
-        Training training =
-                drop.isEmpty() ? Training.of(corpus) : Training.of(corpus).dropLabels(drop);
-        Route route = Route.of(corpus, (fromScratch ? training.fromScratch() : training).options());
-
-        assertThat(route.method()).isEqualTo(method);
-        String given = route.adviceOnCleaning(corpus, training.options()).orElse("");
-        assertThat(given).contains(advice);
-        assertThat(given.isEmpty()).isEqualTo(advice.isEmpty());
     }
 
     @Test

@@ -3,7 +3,7 @@ package org.parasift.cli.command;
 import java.util.Map;
 import org.parasift.classify.Model;
 import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.train.TrainRun;
+import org.parasift.train.internal.result.TrainingManifest;
 import picocli.CommandLine.Option;
 
 /** Options of commands that read unlabelled articles from any location. They can be sent to Spark executors. */
@@ -36,7 +36,7 @@ public class ArticleOptions extends ReadingOptions {
 
     /** Reads table and JSON texts in the same way as the training texts that a manifest describes. */
     public void readFor(Map<String, String> manifest) {
-        wholeRecords = manifest.containsKey(TrainRun.SEVERAL_LINES);
+        wholeRecords = manifest.containsKey(TrainingManifest.SEVERAL_LINES);
     }
 
     @Override

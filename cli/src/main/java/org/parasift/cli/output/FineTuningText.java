@@ -2,31 +2,24 @@ package org.parasift.cli.output;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import org.parasift.train.FineTuneRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.result.ModelSelection;
-import org.parasift.train.internal.result.ModelSelection.Candidate;
+import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.summary.BaseComparison;
 import org.parasift.train.internal.summary.RowPlace;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
-/**
- * Formats the parts of the summary that are special to a run that compared a fine-tuned model with its base and with one from scratch.
- *
- * @param removals what the candidates remove, if the run's own selection counts the labels of single texts
- * @param leftOut the rows that fine-tuning did not learn for articles
- */
-record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals, List<Example> leftOut) {
+/** Formats the parts of the summary that are special to a run that compared a fine-tuned model with its base and with one from scratch. */
+record FineTuningText(Outcome.FineTuning run) {
     // Of the rows that were left out, some are quoted, and some more are listed by their line.
     private static final int NAMED_ROWS = 3;
     private static final int NAMED_LINES = 20;
 
     /** Formats the detailed scores of the saved model, if any rows were held out. */
     String scores() {
-        Evaluation evaluation = run.training().evaluation();
+        Evaluation evaluation = run.evaluation();
         if (evaluation.onTrainingData()) {
             return "";
         }
@@ -40,25 +33,21 @@ record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals,
 
     private String gain(BaseComparison selected) {
         return corpus().plain()
-                ? GainText.overBase(selected, removals.flatMap(BaseComparison::of), story())
+                ? GainText.overBase(selected, BaseComparison.of(run.removals()), story())
                 : GainText.overBase(selected, story());
     }
 
     String candidates() {
         ModelSelection selection = run.selection();
-        String text = new CandidateTable(selection, removals, corpus().plain(), story()).text();
-        String chosen = selection.candidates().stream()
-                .filter(Candidate::chosen)
-                .map(Candidate::name)
-                .findFirst()
-                .orElse("");
-        return text + "\nchosen    " + chosen + ": " + selection.reason() + "\n";
+        String text = new CandidateTable(selection, run.removals(), corpus().plain(), story()).text();
+        return text + "\nchosen    " + selection.chosen() + ": " + selection.reason() + "\n";
     }
 
     String leftOutRows() {
         StringBuilder text = new StringBuilder();
-        List<Example> rows =
-                leftOut.stream().sorted(Comparator.comparingLong(Example::line)).toList();
+        List<Example> rows = run.leftOut().stream()
+                .sorted(Comparator.comparingLong(Example::line))
+                .toList();
         rows.stream()
                 .limit(NAMED_ROWS)
                 .forEach(row -> text.append("          " + RowPlace.quote(corpus(), row) + "\n"));
@@ -76,10 +65,10 @@ record FineTuningText(FineTuneRun.Result run, Optional<ModelSelection> removals,
     }
 
     private Corpus corpus() {
-        return run.training().corpus();
+        return run.corpus();
     }
 
     private String story() {
-        return CleaningLabels.of(run.training().model()).story();
+        return CleaningLabels.of(run.model()).story();
     }
 }

@@ -6,19 +6,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.Choice;
-import org.parasift.train.FineTuneRun;
-import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.finetune.FineTuner;
-import org.parasift.train.internal.run.RunDetails;
+import org.parasift.train.internal.result.Choice;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /** Formats the summary of a training run. */
@@ -29,14 +27,13 @@ public final class TrainingText {
     private TrainingText() {}
 
     /** Describes a run from scratch without the {@linkplain #nextCommand next command}. */
-    public static String details(
-            TrainRun.Result result, Optional<Choice> choice, Optional<Scores> unseenSites, Path from, boolean toFile)
+    public static String details(Outcome.FromScratch result, TrainingOutput files, Path from, boolean toFile)
             throws IOException {
         return data(result, from)
-                + choice.map(TrainingText::table).orElse("")
+                + result.choice().map(TrainingText::table).orElse("")
                 + ScoreTable.of(result.evaluation()) + "\n"
-                + unseenSites.map(TrainingText::unseenSites).orElse("")
-                + written(result, toFile)
+                + result.unseenSites().map(TrainingText::unseenSites).orElse("")
+                + written(result, files, toFile)
                 + GainText.fromScratch(result.corpus(), result.evaluation());
     }
 
@@ -46,36 +43,26 @@ public final class TrainingText {
     }
 
     /** Describes a run that compared a fine-tuned model with one from scratch, and briefly if asked to. */
-    public static String of(
-            TrainRun.Result result, RunDetails.FineTuning compared, Path from, boolean toFile, boolean isBrief)
+    public static String of(Outcome.FineTuning result, TrainingOutput files, Path from, boolean toFile, boolean isBrief)
             throws IOException {
-        FineTuningText text = new FineTuningText(
-                new FineTuneRun.Result(result, compared.selection()),
-                Optional.of(compared.removals()),
-                compared.leftOut());
-        return of(text, from, toFile, isBrief);
-    }
-
-    /** Describes such a run whose model is not saved. */
-    public static String unsaved(RunDetails.FineTuning run, Path from) {
-        Corpus corpus = run.outcome().corpus();
-        CandidateTable table = new CandidateTable(
-                run.selection(),
-                Optional.of(run.removals()),
-                corpus.plain(),
-                CleaningLabels.of(run.base()).story());
-        return rows(corpus, from) + heldOut(run.outcome().split()) + table.text() + "\nwrote     nothing\n";
-    }
-
-    private static String of(FineTuningText text, Path from, boolean toFile, boolean isBrief) throws IOException {
-        TrainRun.Result result = text.run().training();
+        FineTuningText text = new FineTuningText(result);
         return (isBrief ? rows(result.corpus(), from) : data(result, from) + text.scores())
                 + text.candidates()
                 + fineTuning(result.model())
                 + text.leftOutRows()
                 + (isBrief ? "more      add --report FILE.html, or redirect the output, for all scores\n" : "")
-                + written(result, toFile)
+                + written(result, files, toFile)
                 + text.gain();
+    }
+
+    /** Describes such a run whose model is not saved. */
+    public static String unsaved(Outcome.FineTuning result, Path from) {
+        CandidateTable table = new CandidateTable(
+                result.selection(),
+                result.removals(),
+                result.corpus().plain(),
+                CleaningLabels.of(result.base().model()).story());
+        return data(result, from) + table.text() + "\nwrote     nothing\n";
     }
 
     /** Describes what fine-tuning did to the topic filter, and which labels it left out. Empty for other models. */
@@ -89,7 +76,7 @@ public final class TrainingText {
                                 + " too similar to story text to be learned safely\n");
     }
 
-    private static String data(TrainRun.Result result, Path from) {
+    private static String data(Outcome.SingleLabel result, Path from) {
         return rows(result.corpus(), from) + heldOut(result.split());
     }
 
@@ -134,21 +121,21 @@ public final class TrainingText {
                 + "\n\n";
     }
 
-    private static String written(TrainRun.Result result, boolean toFile) throws IOException {
+    private static String written(Outcome.SingleLabel result, TrainingOutput files, boolean toFile) throws IOException {
         StringBuilder text = new StringBuilder(TrainingMethodText.of(result.model()));
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
-        text.append("wrote     " + (toFile ? result.modelFile() : "standard output") + " ("
-                + size(result.model()) + ", " + Files.size(result.modelFile())
+        text.append("wrote     " + (toFile ? files.model() : "standard output") + " ("
+                + size(result.model()) + ", " + Files.size(files.model())
                 + " bytes)\n");
         if (toFile) {
-            text.append("          " + near(result.manifestFile()) + "\n");
-            text.append("          " + near(result.metricsFile()) + "\n");
+            text.append("          " + near(files.manifest()) + "\n");
+            text.append("          " + near(files.metrics()) + "\n");
         }
         return text.toString();
     }
 
     /** A model of single texts labels rows. One of articles labels paragraphs, and removes those labelled spam. */
-    private static String commandFor(TrainRun.Result result) {
+    private static String commandFor(Outcome.SingleLabel result) {
         if (result.corpus().plain()) {
             return "predict";
         }
@@ -157,10 +144,10 @@ public final class TrainingText {
     }
 
     /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
-    public static String nextCommand(TrainRun.Result result, List<String> options) {
-        String first = nextCommand(commandFor(result), result.modelFile(), options);
+    public static String nextCommand(Outcome.SingleLabel result, Path file, List<String> options) {
+        String first = nextCommand(commandFor(result), file, options);
         boolean alsoCleans = result.corpus().plain() && result.model().link() == Link.EITHER;
-        return alsoCleans ? first + nextCommand("clean", result.modelFile()) : first;
+        return alsoCleans ? first + nextCommand("clean", file) : first;
     }
 
     /** Returns the line that suggests how to use a model. */

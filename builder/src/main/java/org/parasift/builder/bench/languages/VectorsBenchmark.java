@@ -17,12 +17,12 @@ import org.parasift.bench.report.TableValue;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
-import org.parasift.train.Choice;
-import org.parasift.train.DefaultSettings;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.markup.JsonLines;
+import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.scratch.DefaultSettings;
 
 /** Trains a classifier on the English sentences of SIB-200 with each built-in table, and tests it on translations. */
 public final class VectorsBenchmark {
@@ -118,8 +118,8 @@ public final class VectorsBenchmark {
         List<Article> articles = training.stream().map(Example::article).toList();
         Corpus corpus = new Corpus("SIB-200", SENTENCES, true, articles, training, hashes, 0);
         Optional<VectorTable> vectors = VectorTable.builtIn(table);
-        Choice.Candidate settings = DefaultSettings.candidates(corpus, vectors).get(0);
-        return ParagraphClassifier.of(Fitter.fit(training, settings.recipe().orElseThrow(), settings.trainer(), 1));
+        Candidate settings = DefaultSettings.candidates(corpus, vectors).get(0);
+        return ParagraphClassifier.of(Fitter.fit(training, settings.recipe(), settings.trainer(), 1));
     }
 
     private List<Object> row(String name, Collection<String> languages, List<ParagraphClassifier> classifiers) {

@@ -31,9 +31,6 @@ import org.parasift.classify.Model;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
-import org.parasift.train.Recipes;
-import org.parasift.train.TrainRun;
-import org.parasift.train.Training;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -41,6 +38,14 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.fit.Fitter;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.Recipes;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.route.Route;
+import org.parasift.train.internal.route.Routes;
+import org.parasift.train.internal.tuning.LabelOptions;
 import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
@@ -195,7 +200,9 @@ public final class FewLabelsRun {
         Map<String, Learner> systems = new LinkedHashMap<>();
         systems.put(PARASIFT, FewLabelsRun::defaultRun);
         systems.put(TF_IDF, fixed(Recipes.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
-        systems.put("Parasift, settings for large data", fixed(TrainRun.usualRecipe(true), TrainerSpec.USUAL));
+        systems.put(
+                "Parasift, settings for large data",
+                fixed(Recipes.named("texts").orElseThrow(), TrainerSpec.USUAL));
         systems.put("Tribuo text pipeline", FewLabelsRun::tribuo);
         if (Programs.isInstalled("fasttext")) {
             TunedCompetitor fastText = new TunedCompetitor.Peer(
@@ -212,10 +219,15 @@ public final class FewLabelsRun {
     }
 
     private static long defaultRun(TextDataset draw) {
-        Training training = Training.of(draw.train()).fromScratch();
-        training.options().mostProbable =
-                true; // the tables compare accuracy, for which label thresholds are not chosen
-        return correct(draw, training.run().model());
+        TrainingOptions options = TrainingOptions.builder()
+                .scratchOption("--from-scratch")
+                .labels(
+                        LabelOptions
+                                .MOST_PROBABLE) // the tables compare accuracy, for which label thresholds are not
+                                                // chosen
+                .build();
+        Route route = Routes.select(TrainingData.of(draw.train(), CsvColumns.USUAL), options);
+        return correct(draw, ((Outcome.SingleLabel) route.train(Progress.NONE)).model());
     }
 
     private static long correct(TextDataset draw, Model model) {

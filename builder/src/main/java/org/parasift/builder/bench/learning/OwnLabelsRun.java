@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
@@ -24,12 +23,18 @@ import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.markup.JsonLines;
-import org.parasift.train.internal.run.RunDetails;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.route.Route;
+import org.parasift.train.internal.route.Routes;
 
 /** Compares the default run of {@code train} with a sentence encoder, on sets that people labelled for their own research. */
 final class OwnLabelsRun {
@@ -106,22 +111,16 @@ final class OwnLabelsRun {
     /** Trains both systems, and leaves the default one in the model file. */
     private Result compare(Corpus train, List<Example> test, SentenceEncoder encoder) throws IOException {
         encoder.fit(texts(train.counted()), (done, total) -> {});
-        Training withEncoder = Training.of(train).fromScratch();
-        withEncoder.options().vectors = Optional.of(VectorTable.ofEncoder(encoder));
-        TrainingResult encoded = withEncoder.run();
+        TrainingOptions options = TrainingOptions.builder()
+                .scratchOption("--encoder")
+                .vectors(VectorTable.ofEncoder(encoder))
+                .build();
+        Route route = Routes.select(TrainingData.of(train, CsvColumns.USUAL), options);
+        Outcome.FromScratch encoded = (Outcome.FromScratch) route.train(Progress.NONE);
         TrainingResult plain = Training.of(train).fromScratch().run();
         plain.save(model);
-        return new Result(
-                train.counted().size(), macroF1(plain.model(), test), macroF1(encoded.model(), test), recipe(encoded));
-    }
-
-    /** Returns the name of the recipe that a run from scratch has selected. */
-    private static String recipe(TrainingResult result) {
-        return ((RunDetails.FromScratch) result.details())
-                .choice()
-                .orElseThrow()
-                .best()
-                .name();
+        String recipe = encoded.choice().orElseThrow().best().name();
+        return new Result(train.counted().size(), macroF1(plain.model(), test), macroF1(encoded.model(), test), recipe);
     }
 
     private static double macroF1(Model trained, List<Example> test) {

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.train.Recipes;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.run.TrainingOptions;
-import org.parasift.train.internal.run.TrainingOptions.NamedRecipe;
+import org.parasift.train.internal.options.NamedRecipe;
+import org.parasift.train.internal.options.Recipes;
+import org.parasift.train.internal.options.TrainingOptions;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -47,10 +47,10 @@ final class CandidateOptions {
     private List<NamedRecipe> recipes = List.of();
 
     /** Passes the named trainers and recipes on. */
-    void addTo(TrainingOptions options) {
-        trainers.forEach(some -> options.trainers.addAll(some.all()));
-        options.trainers.addAll(configured);
-        options.recipes.addAll(recipes);
+    void addTo(TrainingOptions.Builder options) {
+        trainers.forEach(some -> some.all().forEach(options::addTrainer));
+        configured.forEach(options::addTrainer);
+        recipes.forEach(options::addRecipe);
     }
 
     static final class Config implements ITypeConverter<TrainerSpec> {

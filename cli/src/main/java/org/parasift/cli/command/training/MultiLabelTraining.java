@@ -7,11 +7,9 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
-import org.parasift.train.internal.run.Outcome;
-import org.parasift.train.internal.run.RunDetails;
 import picocli.CommandLine.Option;
 
 /** The options and the output of {@code train --multi-label}. */
@@ -53,25 +51,19 @@ final class MultiLabelTraining {
     /** Prints the summary of a run. */
     void print(
             Console console,
-            RunDetails.MultiLabel run,
+            Outcome.MultiLabel outcome,
             TrainingOutput files,
-            String reason,
-            MultiLabelCorpus corpus,
             EncoderTraining encoder,
             List<String> reading,
             boolean toFile)
             throws IOException {
-        Outcome.MultiLabel outcome = run.outcome();
-        MultiLabelRun.Result result = new MultiLabelRun.Result(
-                outcome.classifier(), outcome.split(), run.tried(), run.chosen(), outcome.warnings(), files.all());
         List<String> options = new ArrayList<>(reading);
         options.addAll(
                 separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
-        String next =
-                toFile ? TrainingText.nextCommand("predict", result.files().get(0), options) : "";
-        String details = MultiLabelText.details(result, corpus, toFile)
-                + encoder.summary(result.classifier().recipe());
-        new Headline(Headline.scores(result.chosen().scores()), result.warnings(), next)
-                .print(console, Headline.withMethod(details, reason) + next, !toFile);
+        String next = toFile ? TrainingText.nextCommand("predict", files.model(), options) : "";
+        String details = MultiLabelText.details(outcome, files, toFile)
+                + encoder.summary(outcome.classifier().recipe());
+        new Headline(Headline.scores(outcome.scores()), outcome.warnings(), next)
+                .print(console, Headline.withMethod(details, outcome.reason()) + next, !toFile);
     }
 }

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
@@ -20,29 +19,27 @@ import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.AtomicFile;
-import org.parasift.train.CalibrationMethod;
-import org.parasift.train.FineTuneRun;
-import org.parasift.train.TrainRun;
-import org.parasift.train.Training;
-import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.calibration.CalibrationMethod;
 import org.parasift.train.internal.fit.BinaryRelevance;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.report.Findings;
 import org.parasift.train.internal.report.LearningCurve;
+import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingOutput;
-import org.parasift.train.internal.run.Route;
-import org.parasift.train.internal.run.RunDetails;
-import org.parasift.train.internal.run.TrainingOptions;
-import org.parasift.train.internal.tuning.LabelOptions;
+import org.parasift.train.internal.route.Routes;
+import org.parasift.train.internal.tuning.CleaningLabels;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Parses the options of {@code train}, passes them to {@link Training}, and prints the result. */
+/** Parses the options of {@code train}, trains by the route that they select, and prints the outcome. */
 @Command(
         name = "train",
         header = "Trains a model on labelled data.",
@@ -93,7 +90,7 @@ public final class TrainCommand extends BaseCommand {
     @Mixin
     private final ModelOption base = new ModelOption().forLabelledData();
 
-    private TrainingOptions.@Nullable Start start;
+    private @Nullable StartingModel start;
 
     @Option(names = "--from-scratch", description = "Train a small linear model instead of fine-tuning the -m model.")
     private boolean fromScratch;
@@ -160,7 +157,7 @@ public final class TrainCommand extends BaseCommand {
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
         check(
                 !String.valueOf(output).endsWith(TribuoTraining.SUFFIX)
-                        || (!multiLabel.isSelected() && Route.staysInTribuoFormat(method())),
+                        || (!multiLabel.isSelected() && method().staysInTribuoFormat()),
                 "-o " + output + ": Tribuo's format requires --trainer-config and one label per text"
                         + " (otherwise, use the suffix .psm)");
         Path page = spec.findOption("--report").getValue();
@@ -181,7 +178,7 @@ public final class TrainCommand extends BaseCommand {
                 tuning.isEmpty() || scratch.isEmpty(),
                 tuning.orElse("") + " applies to fine-tuning and cannot be combined with " + scratch.orElse(""));
         Path to = output();
-        train(from, Route.staysInTribuoFormat(method()) ? checkTribuo(to) : to);
+        train(from, method().staysInTribuoFormat() ? checkTribuo(to) : to);
     }
 
     private void openEncoder() {
@@ -202,7 +199,7 @@ public final class TrainCommand extends BaseCommand {
         Optional<String> conflict = given(MultiLabelTraining.CONFLICTS);
         check(conflict.isEmpty(), conflict.orElse("") + " cannot be combined with --multi-label");
         check(
-                method().trainers.stream().allMatch(BinaryRelevance::supports),
+                method().trainers().stream().allMatch(BinaryRelevance::supports),
                 "--multi-label requires a linear trainer");
     }
 
@@ -210,7 +207,7 @@ public final class TrainCommand extends BaseCommand {
     private Path checkTribuo(Path to) throws IOException {
         String conflict = "a model saved in Tribuo's format does not support ";
         check(
-                method().trainers.size() == 1 && method().recipes.size() <= 1,
+                method().trainers().size() == 1 && method().recipes().size() <= 1,
                 conflict + "comparing several trainers or recipes in one run");
         check(given(List.of("--drop-label")).isEmpty(), conflict + "--drop-label");
         check(base.encoder().isEmpty(), conflict + "--encoder");
@@ -246,7 +243,7 @@ public final class TrainCommand extends BaseCommand {
     /** Checks that the model's files can be written, and returns what must be compared with the data first. */
     private UnnamedModel checkOutput(Path to) throws IOException {
         boolean isNamed = to.equals(output);
-        if (!multiLabel.isSelected() && Route.staysInTribuoFormat(method())) {
+        if (!multiLabel.isSelected() && method().staysInTribuoFormat()) {
             TrainingOutput files = TrainingOutput.ofTribuo(to);
             return isNamed ? UnnamedModel.NONE : UnnamedModel.tribuo(files);
         }
@@ -256,99 +253,90 @@ public final class TrainCommand extends BaseCommand {
 
     private void train(Path from, Path to, boolean toFile, UnnamedModel earlier) throws IOException {
         Findings findings = new Findings();
-        Corpus corpus;
-        MultiLabelCorpus severalLabels = null;
-        TrainingResult result;
+        Outcome outcome;
         try (ProgressBar bar = new ProgressBar(console, false)) {
             bar.step(0, "reading");
-            if (multiLabel.isSelected()) {
-                severalLabels = columns.readMultiLabel(console, from, multiLabel.separator());
-            }
-            corpus = severalLabels == null ? columns.readForTraining(console, from) : severalLabels.texts();
-            earlier.requireTrainedOn(corpus);
-            Training training = severalLabels == null ? Training.of(corpus) : Training.ofMultiLabel(severalLabels);
-            configure(training, corpus);
-            training.options().progress = new Watch(bar, report.isWanted() ? findings : null);
+            TrainingData labelled = read(from);
+            earlier.requireTrainedOn(labelled.corpus());
+            TrainingOptions options = options(labelled.corpus());
             bar.restart(); // the time of encoding says nothing about the time that is left
-            result = training.runDespiteObjection();
+            outcome = Routes.select(labelled, options).train(new Watch(bar, report.isWanted() ? findings : null));
         }
-        Optional<String> objection = result.details().objection();
-        if (!anyway && objection.isPresent()) {
-            if (result.details() instanceof RunDetails.FineTuning run) {
+        if (!anyway && outcome.objection().isPresent()) {
+            if (outcome instanceof Outcome.FineTuning run) {
                 String summary = TrainingText.unsaved(run, from);
-                console.describe(Headline.withMethod(summary, result.reason()), !toFile || report.instead());
+                console.describe(Headline.withMethod(summary, run.reason()), !toFile || report.instead());
             }
-            console.complain(corpus.file() + ": " + objection.get() + " (--anyway writes the model)");
+            console.complain(
+                    outcome.corpus().file() + ": " + outcome.objection().get() + " (--anyway writes the model)");
             exitCode = ExitCode.BAD_INPUT;
             return;
         }
-        List<String> reading = columns.forFilesLike(from, !corpus.plain());
-        TrainingOutput files = result.details().outcome().save(to, console.readers());
-        if (result.details() instanceof RunDetails.MultiLabel run) {
-            multiLabel.print(
-                    console,
-                    run,
-                    files,
-                    result.reason(),
-                    Objects.requireNonNull(severalLabels),
-                    encoder,
-                    reading,
-                    toFile);
-        } else if (result.details() instanceof RunDetails.Tribuo run) {
-            TribuoTraining.print(
-                    console, result.reason(), corpus, from, method().trainers.get(0), run.outcome(), files);
-        } else {
-            finish(FinishedRun.of(result, files, from, toFile), reading, findings);
+        List<String> reading = columns.forFilesLike(from, !outcome.corpus().plain());
+        TrainingOutput files = outcome.save(to, console.readers());
+        if (outcome instanceof Outcome.MultiLabel run) {
+            multiLabel.print(console, run, files, encoder, reading, toFile);
+        } else if (outcome instanceof Outcome.Tribuo run) {
+            TribuoTraining.print(console, run, files, from);
+        } else if (outcome instanceof Outcome.SingleLabel run) {
+            finish(new SavedModel(run, files, from, toFile), reading, findings);
             if (data == null && toFile) {
                 console.describe("try it    " + PredictCommand.example(TrainingText.near(to)) + "\n", report.instead());
             }
         }
     }
 
-    /** Passes the options on, after the data has been read, which may choose the columns. */
-    private void configure(Training training, Corpus corpus) throws IOException {
-        TrainingOptions options = training.seed(seed).options();
-        addMethod(options);
-        options.columns = columns.columns();
-        options.bySite = heldOut == HeldOutGroup.SITE;
-        options.anyway = anyway;
-        options.maxFeatures = compact;
-        options.calibration = calibration;
-        options.fineTuningOption = given(BASE_OPTIONS);
-        options.scratchOption = scratchOption();
-        options.base = this::readBase;
+    private TrainingData read(Path from) throws IOException {
+        if (multiLabel.isSelected()) {
+            return TrainingData.of(columns.readMultiLabel(console, from, multiLabel.separator()));
+        }
+        Corpus corpus = columns.readForTraining(console, from); // this may choose the columns
+        return TrainingData.of(corpus, columns.columns());
+    }
+
+    private TrainingOptions options(Corpus corpus) throws IOException {
+        TrainingOptions.Builder options = methodOptions()
+                .seed(seed)
+                .bySite(heldOut == HeldOutGroup.SITE)
+                .anyway(anyway)
+                .maxFeatures(compact)
+                .calibration(calibration)
+                .start(this::readBase);
+        given(BASE_OPTIONS).ifPresent(options::fineTuningOption);
+        scratchOption().ifPresent(options::scratchOption);
         try {
-            LabelOptions labels = base.labelOptions(corpus.labels(), true);
-            options.dropLabels = labels.dropLabels();
-            options.mostProbable = !labels.choosesThresholds();
+            options.labels(base.labelOptions(corpus.labels(), true));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), corpus.file() + ": " + e.getMessage(), e);
         }
-        options.vectors = vectors(corpus);
-        if (base.encoder().isPresent() && !fromScratch && !multiLabel.isSelected() && FineTuneRun.supports(corpus)) {
+        vectors(corpus).ifPresent(options::vectors);
+        if (base.encoder().isPresent()
+                && !fromScratch
+                && !multiLabel.isSelected()
+                && CleaningLabels.areStandard(corpus)) {
             console.complain(
                     "--encoder trains from scratch; to clean articles, omit it, which fine-tunes the built-in model");
         }
+        return options.build();
     }
 
     /** Returns the options that can be checked before the data is read. */
     private TrainingOptions method() {
-        TrainingOptions options = new TrainingOptions();
-        addMethod(options);
-        return options;
+        return methodOptions().build();
     }
 
-    private void addMethod(TrainingOptions options) {
+    private TrainingOptions.Builder methodOptions() {
+        TrainingOptions.Builder options = TrainingOptions.builder();
         candidates.addTo(options);
-        options.tribuoFormat = String.valueOf(output).endsWith(TribuoTraining.SUFFIX);
+        return options.tribuoFormat(String.valueOf(output).endsWith(TribuoTraining.SUFFIX));
     }
 
     /** Reads the model once, because it may come from a pipe. */
-    private TrainingOptions.Start readBase() {
+    private StartingModel readBase() {
         try {
             if (start == null) {
                 String name = String.valueOf(Path.of(base.shown()).getFileName());
-                start = new TrainingOptions.Start(base.readNews(console), name, Seeds.articles(console));
+                start = new StartingModel(base.readNews(console), name, Seeds.articles(console));
             }
             return start;
         } catch (IOException e) {
@@ -356,13 +344,13 @@ public final class TrainCommand extends BaseCommand {
         }
     }
 
-    private void finish(FinishedRun run, List<String> reading, Findings findings) throws IOException {
+    private void finish(SavedModel run, List<String> reading, Findings findings) throws IOException {
         if (base.hasDropThreshold() && !run.isFineTuned()) {
             console.complain("--drop-threshold was not stored, because a linear model was selected over the fine-tuned"
                     + " one; pass it to clean instead");
         }
         if (given(List.of("--topic-threshold")).isPresent()
-                && !run.result().model().judgesSubject()) {
+                && !run.outcome().model().judgesSubject()) {
             console.complain("--topic-threshold has no effect, because the model has no topic filter");
         }
         run.print(console, encoder, reading, report.instead());
@@ -388,7 +376,7 @@ public final class TrainCommand extends BaseCommand {
     }
 
     /** Shows progress, and collects the findings for a report unless they are null. */
-    private record Watch(ProgressBar bar, @Nullable Findings findings) implements TrainRun.Progress {
+    private record Watch(ProgressBar bar, @Nullable Findings findings) implements Progress {
         @Override
         public void step(String what, int done, int of) {
             if (done < of) {

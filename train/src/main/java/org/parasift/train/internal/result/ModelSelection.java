@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.train.FineTuneRun;
 import org.parasift.train.eval.Decisions;
 
-/** Records how and why {@link FineTuneRun} chose among the base model, a fine-tuned one and one trained from scratch. */
+/** Records how and why a run chose among the base model, a fine-tuned one and one trained from scratch. */
 public record ModelSelection(List<Candidate> candidates, String reason) {
     public static final String FINE_TUNED = "fine-tuned";
     public static final String FROM_SCRATCH = "from scratch";
@@ -25,11 +24,21 @@ public record ModelSelection(List<Candidate> candidates, String reason) {
     public record Candidate(
             String name, boolean chosen, Optional<Decisions> heldOut, Optional<Decisions> unseenSites) {}
 
-    /** {@return whether the fine-tuned model was chosen} */
-    public boolean fineTuned() {
-        return candidates.stream().anyMatch(one -> one.chosen() && one.name().equals(FINE_TUNED));
+    /** {@return the name of the chosen model} */
+    public String chosen() {
+        return candidates.stream()
+                .filter(Candidate::chosen)
+                .map(Candidate::name)
+                .findFirst()
+                .orElse("");
     }
 
+    /** {@return whether the fine-tuned model was chosen} */
+    public boolean fineTuned() {
+        return chosen().equals(FINE_TUNED);
+    }
+
+    /** Describes the selection in an object of the metrics file. */
     public void writeTo(ObjectNode json) {
         ArrayNode all = json.put("reason", reason).putArray("candidates");
         for (Candidate candidate : candidates) {

@@ -3,7 +3,6 @@ package org.parasift.train.internal.summary;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.train.FineTuneRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
@@ -11,6 +10,7 @@ import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.result.ModelSelection;
+import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
  * Compares the held-out scores of a trained model with those of the model that the user already has.
@@ -57,7 +57,7 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
      * result is empty for large data, and for labels other than {@code on-topic} and {@code spam}.
      */
     public static Optional<BaseComparison> withBuiltIn(Corpus corpus, Scores heldOut) {
-        if (!FineTuneRun.supports(corpus) || isLarge(corpus)) {
+        if (!CleaningLabels.areStandard(corpus) || isLarge(corpus)) {
             return Optional.empty();
         }
         ParagraphClassifier builtIn = ParagraphClassifier.builtIn();

@@ -31,6 +31,11 @@ public record CleaningLabels(LabelNames names) {
                 .filter(found -> !dropLabels.isEmpty() || found.isAboutGeopolitics());
     }
 
+    /** Returns whether the labels of some data are exactly {@code on-topic} and {@code spam}. */
+    public static boolean areStandard(Corpus corpus) {
+        return corpus.labels().equals(STANDARD.sorted());
+    }
+
     /** Returns whether a model is one of news, whose two labels are story and spam under any names. */
     public static boolean applyTo(Model model) {
         boolean hasOneScore = model.canBeFineTuned()

@@ -54,8 +54,9 @@ public record LabelOptions(boolean choosesThresholds, List<String> dropLabels) {
         return labels.stream()
                 .filter(label -> withoutZeroFraction(label).equalsIgnoreCase(withoutZeroFraction(name)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(option + " " + InputException.quote(name)
-                        + " (expected one of " + String.join(", ", labels) + "; repeat the option for several)"));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        option + " " + InputException.quote(name) + " (expected one of " + String.join(", ", labels)
+                                + (option.startsWith("--") ? "; repeat the option for several)" : ")")));
     }
 
     /** pandas writes a column of integers as floats if it has gaps. */

@@ -75,13 +75,13 @@ class ReportInBrowserTest {
     @Test
     void loadsWithAllPlotsWithoutRequestsAndFitsAPhone() throws IOException, InterruptedException {
         Path seeds = Path.of(System.getProperty("parasift.root", ".."), "seeds");
-        measure(ReportTest.trained(Runs.fromScratch(seeds), folder, "parasift train"), false, false);
+        measure(ReportTest.trained(Runs.read(seeds), Runs.oneTrainer(), "parasift train"), false, false);
     }
 
     @Test
     void hostileTextNeitherRunsNorAsksNorWidensThePage() throws IOException, InterruptedException {
         Path csv = ReportTest.hostile(folder);
-        measure(ReportTest.trained(Runs.fromScratch(csv), folder, "parasift " + "x".repeat(999)), true, true);
+        measure(ReportTest.trained(Runs.read(csv), Runs.oneTrainer(), "parasift " + "x".repeat(999)), true, true);
     }
 
     private void measure(Report report, boolean learning, boolean dark) throws IOException, InterruptedException {

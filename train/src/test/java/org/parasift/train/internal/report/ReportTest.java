@@ -25,8 +25,6 @@ import org.parasift.classify.Trees.Node.Split;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.Runs;
-import org.parasift.train.TrainRun;
-import org.parasift.train.Training;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -34,9 +32,12 @@ import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.html.Html;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.ModelSelection;
+import org.parasift.train.internal.result.Outcome;
 
 class ReportTest {
     private static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
@@ -47,14 +48,14 @@ class ReportTest {
     Path folder;
 
     @BeforeAll
-    static void trainOnTheSeeds(@TempDir Path shared) throws IOException {
-        seedReport = ofSeeds(shared);
+    static void trainOnTheSeeds() throws IOException {
+        seedReport = ofSeeds();
     }
 
     /** Trains and reports, as the program does. */
-    static Report trained(Training training, Path folder, String command) throws IOException {
+    static Report trained(TrainingData data, TrainingOptions.Builder options, String command) {
         Findings findings = new Findings();
-        training.options().progress = new TrainRun.Progress() {
+        Progress progress = new Progress() {
             @Override
             public void step(String what, int done, int of) {}
 
@@ -63,17 +64,13 @@ class ReportTest {
                 findings.add(model, predictions);
             }
         };
-        TrainRun.Result result = Runs.saved(training, folder.resolve("m.psm"));
+        Outcome.SingleLabel result = Runs.train(data, options, progress);
         findings.add(Optional.empty(), result.predictions()); // the calibrated ones
         LearningCurve curve = LearningCurve.of(
                 result.corpus(),
                 result.split(),
-                rows -> Fitter.fit(
-                        rows,
-                        result.model().recipe(),
-                        training.options().trainers.get(0),
-                        training.options().seed),
-                training.options().seed,
+                result.learner()::apply,
+                options.build().seed(),
                 kept -> {});
         return new Report(
                 result.corpus(),
@@ -144,7 +141,7 @@ class ReportTest {
                 "article,paragraph,label,sure,text\nright,0" + story + "right,1,spam,yes,Follow us\nwrong,0"
                         + story.replace("on-topic", "spam") + "wrong,1,on-topic,yes,Follow us\n"
                         + "unsure,0,spam,no,Follow us\n");
-        TrainRun.Result model = Runs.saved(Runs.fromScratch(SEEDS), folder.resolve("m.psm"));
+        Outcome.SingleLabel model = Runs.fromScratch(SEEDS);
         Corpus corpus = CorpusReader.readCsv(csv, CsvColumns.USUAL);
         ParagraphClassifier classifier = ParagraphClassifier.of(model.model());
         Evaluation evaluation = Evaluation.of(classifier, corpus);
@@ -192,11 +189,11 @@ class ReportTest {
             rows.append(a + "," + sentences + ",spam,Follow us\n");
         }
         Path csv = Files.writeString(folder.resolve("menu.csv"), rows);
-        return trained(Runs.fromScratch(csv), folder, "train");
+        return trained(Runs.read(csv), Runs.oneTrainer(), "train");
     }
 
-    private static Report ofSeeds(Path folder) throws IOException {
-        return trained(Runs.fromScratch(SEEDS), folder, "parasift train seeds");
+    private static Report ofSeeds() throws IOException {
+        return trained(Runs.read(SEEDS), Runs.oneTrainer(), "parasift train seeds");
     }
 
     /** A CSV file whose every cell tries to break out of the page. */
@@ -273,7 +270,7 @@ class ReportTest {
         Locale usual = Locale.getDefault();
         try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertThat(ofSeeds(folder).html()).isEqualTo(first);
+            assertThat(ofSeeds().html()).isEqualTo(first);
         } finally {
             Locale.setDefault(usual);
         }
@@ -281,7 +278,7 @@ class ReportTest {
 
     @Test
     void noTextBreaksOut() throws IOException {
-        String html = trained(Runs.fromScratch(hostile(folder)), folder, "parasift '<script>'")
+        String html = trained(Runs.read(hostile(folder)), Runs.oneTrainer(), "parasift '<script>'")
                 .html();
         assertThat(html)
                 .doesNotContainIgnoringCase("<script")
@@ -300,11 +297,10 @@ class ReportTest {
                     .append('\n');
         }
         Path csv = Files.writeString(folder.resolve("rows.csv"), rows);
+        CsvColumns columns = CsvColumns.USUAL.withLabel("topic").withText("body");
         String html = trained(
-                        Training.of(CorpusReader.readCsv(
-                                        csv, CsvColumns.USUAL.withLabel("topic").withText("body")))
-                                .trainer(TrainerSpec.parse("naive-bayes")),
-                        folder,
+                        TrainingData.of(CorpusReader.readCsv(csv, columns), columns),
+                        TrainingOptions.builder().addTrainer(TrainerSpec.parse("naive-bayes")),
                         "parasift train rows.csv")
                 .html();
         assertThat(html)

@@ -1,0 +1,32 @@
+package org.parasift.train.internal.options;
+
+import java.util.List;
+import java.util.function.Function;
+import org.parasift.classify.Model;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.Fitter;
+
+/**
+ * The settings of a model from scratch, which a run may compare with others.
+ *
+ * @param name the recipe's name in the output
+ */
+public record Candidate(TrainerSpec trainer, FeatureRecipe recipe, String name) {
+    /** Combines a trainer with one of the {@linkplain Recipes#named named recipes}. */
+    public static Candidate of(TrainerSpec trainer, String recipeName) {
+        return new Candidate(trainer, Recipes.named(recipeName).orElseThrow(), recipeName);
+    }
+
+    /** Returns the settings that are fast on data of any size. */
+    public static Candidate fast(Corpus corpus) {
+        return of(TrainerSpec.USUAL, Recipes.defaultName(corpus));
+    }
+
+    /** Returns a function that fits an uncalibrated model to rows. */
+    public Function<List<Example>, Model> learner(long seed) {
+        return rows -> Fitter.fit(rows, recipe, trainer, seed);
+    }
+}

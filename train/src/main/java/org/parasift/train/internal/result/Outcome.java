@@ -1,0 +1,210 @@
+package org.parasift.train.internal.result;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.internal.file.InputPermissions;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.MultiLabelScores;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.TribuoFit;
+import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.text.Sketches;
+
+/** The result of a training run: a model, its held-out scores, and what it was compared with. Nothing is written until {@link #save}. */
+public sealed interface Outcome {
+    /** Names the route, and says why it applies. */
+    String reason();
+
+    Corpus corpus();
+
+    /** Returns the cross-validation folds. */
+    Split split();
+
+    /** Returns caveats about the data, the model and the scores. */
+    List<String> warnings();
+
+    /** Says why the model should not be saved, if so. */
+    default Optional<String> objection() {
+        return Optional.empty();
+    }
+
+    /** Writes the model, and next to it its manifest and metrics, for those who can read the data. */
+    TrainingOutput save(Path file, InputPermissions readers) throws IOException;
+
+    /** An outcome whose model gives each text or paragraph one label. */
+    sealed interface SingleLabel extends Outcome {
+        ScoredModel scored();
+
+        /** Returns the contents of the metrics file. */
+        ObjectNode metrics();
+
+        /** Returns a function that repeats the fit on other rows. */
+        Function<List<Example>, Model> learner();
+
+        default Model model() {
+            return scored().model();
+        }
+
+        default Evaluation evaluation() {
+            return scored().evaluation();
+        }
+
+        default List<Prediction> predictions() {
+            return scored().predictions();
+        }
+
+        @Override
+        default Split split() {
+            return scored().split();
+        }
+
+        @Override
+        default List<String> warnings() {
+            return scored().warnings();
+        }
+
+        @Override
+        default TrainingOutput save(Path file, InputPermissions readers) throws IOException {
+            SortedMap<String, String> manifest = new TreeMap<>(model().manifest());
+            if (manifest.containsKey("base")) {
+                // The sketches of the base model's thousands of articles stay in the model file.
+                manifest.put(
+                        Evaluation.SKETCHES, Sketches.of(corpus().articles()).toString());
+            }
+            TrainingOutput files = TrainingOutput.of(file);
+            files.write(readers, out -> ModelFile.write(model(), out), manifest, metrics());
+            return files;
+        }
+    }
+
+    /**
+     * The outcome of training from scratch.
+     *
+     * @param choice the compared settings, if there were several
+     * @param unseenSites the scores on additional folds by site
+     */
+    record FromScratch(
+            String reason,
+            Corpus corpus,
+            ScoredModel scored,
+            Function<List<Example>, Model> learner,
+            Optional<Choice> choice,
+            Optional<Scores> unseenSites,
+            Optional<String> objection)
+            implements SingleLabel {
+        @Override
+        public ObjectNode metrics() {
+            ObjectNode metrics = scored.metrics();
+            choice.ifPresent(made -> made.addTo(metrics));
+            return metrics;
+        }
+    }
+
+    /**
+     * The outcome of comparing a fine-tuned model with its base and with a model from scratch.
+     *
+     * @param scored the chosen model
+     * @param selection the candidates, scored by their labels for single texts, and by what they remove for articles
+     * @param removals the same candidates, always scored by what they remove
+     * @param leftOut the spam rows that the chosen model has not learned for articles
+     * @param objection why the model should not be saved; it is also among the warnings
+     */
+    record FineTuning(
+            String reason,
+            Corpus corpus,
+            ScoredModel scored,
+            Function<List<Example>, Model> learner,
+            ObjectNode metrics,
+            StartingModel base,
+            ModelSelection selection,
+            ModelSelection removals,
+            List<Example> leftOut,
+            Optional<String> objection)
+            implements SingleLabel {
+        public FineTuning {
+            leftOut = List.copyOf(leftOut);
+        }
+    }
+
+    /**
+     * An outcome whose model gives each text any number of labels.
+     *
+     * @param tried all compared settings, in the order given
+     */
+    record MultiLabel(
+            String reason,
+            MultiLabelCorpus data,
+            Split split,
+            MultiLabelClassifier classifier,
+            List<Tried> tried,
+            Tried chosen,
+            List<String> warnings)
+            implements Outcome {
+        public MultiLabel {
+            tried = List.copyOf(tried);
+            warnings = List.copyOf(warnings);
+        }
+
+        /** A candidate and its held-out scores. */
+        public record Tried(Candidate candidate, MultiLabelScores scores) {}
+
+        public MultiLabelScores scores() {
+            return chosen.scores();
+        }
+
+        @Override
+        public Corpus corpus() {
+            return data.texts();
+        }
+
+        @Override
+        public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
+            TrainingOutput files = TrainingOutput.of(file);
+            files.write(
+                    readers,
+                    classifier::write,
+                    new TreeMap<>(classifier.manifest()),
+                    TrainingOutput.withSplit(scores().toJson(), split));
+            return files;
+        }
+    }
+
+    /** An outcome whose model stays in Tribuo's format. */
+    record Tribuo(
+            String reason,
+            Corpus corpus,
+            Split split,
+            TrainerSpec trainer,
+            TribuoFit model,
+            Evaluation evaluation,
+            SortedMap<String, String> manifest,
+            List<String> warnings)
+            implements Outcome {
+        public Tribuo {
+            warnings = List.copyOf(warnings);
+        }
+
+        @Override
+        public TrainingOutput save(Path file, InputPermissions readers) throws IOException {
+            TrainingOutput files = TrainingOutput.ofTribuo(file);
+            files.write(readers, model::write, manifest, TrainingOutput.metrics(evaluation, split));
+            return files;
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package org.parasift.train.internal.route;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Model;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.SamplingUnits;
+import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Choice;
+import org.parasift.train.internal.result.ModelSelection;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.result.ScoredModel;
+import org.parasift.train.internal.route.ArticleComparison.HeldOut;
+import org.parasift.train.internal.route.Objections.Change;
+import org.parasift.train.internal.scratch.Candidates;
+import org.parasift.train.internal.scratch.LinearTraining;
+import org.parasift.train.internal.tuning.LabelOptions;
+import org.parasift.train.internal.tuning.TopicSetting;
+
+/**
+ * Fine-tunes on articles. It cross-validates the fine-tuned model and one from scratch on the same folds, and {@link
+ * ArticleComparison} selects the better one.
+ */
+final class ArticleTuningRoute implements Route {
+    /** The steps that progress counts. The caller has done the first, which is reading the data. */
+    private static final int STEPS = 6;
+
+    private final TuningData data;
+    private final TrainingOptions options;
+
+    /** The data with the standard labels. */
+    private final Corpus corpus;
+
+    ArticleTuningRoute(TuningData data, TrainingOptions options) {
+        this.data = data;
+        this.options = options;
+        this.corpus = data.standard();
+    }
+
+    @Override
+    public Outcome.FineTuning train(Progress progress) {
+        StartingModel base = data.standard(options.start().get());
+        progress.step("fine-tuning", 1, STEPS);
+        ArticleFit tuned = new ArticleFit(base, corpus, options.seed());
+
+        progress.step("training from scratch", 2, STEPS);
+        Candidate settings = Candidate.fast(corpus);
+        List<Fold> scratchFolds = new ArrayList<>();
+        ScoredModel scratch = LinearTraining.of(corpus, settings, options)
+                .train(LabelOptions.MOST_PROBABLE, List.of(), Progress.NONE, scratchFolds::add);
+
+        progress.step("cross-validating the fine-tuned model", 3, STEPS);
+        List<Fold> tunedFolds = tuned.crossValidate(scratch.split());
+        HeldOut heldOut = HeldOut.of(tuned, scratch.predictions(), tunedFolds);
+        Optional<HeldOut> bySite = options.siteSplit(corpus).map(sites -> {
+            progress.step("cross-validating by site", 4, STEPS);
+            return HeldOut.of(
+                    tuned,
+                    LinearTraining.of(corpus, sites, settings, options).crossValidate(LabelOptions.MOST_PROBABLE),
+                    tuned.knowsAllArticles() ? List.of() : tuned.crossValidate(sites));
+        });
+        ModelSelection selection =
+                new ArticleComparison(tuned, heldOut, bySite, options).select(data.asCandidate(base.name()));
+        boolean isTuned = selection.fineTuned();
+
+        // With other names than the standard ones, the files list the settings that --from-scratch would compare.
+        Candidates.Selected compared = Candidates.defaults(data.corpus()).select(data.corpus(), options, Progress.NONE);
+
+        progress.step("writing", 5, STEPS);
+        ScoredModel chosen = data.named(isTuned ? tuned.scored(scratch.split(), tunedFolds) : scratch.withRemovals())
+                .withChoice(compared.lines());
+        for (Fold fold : isTuned ? tunedFolds : scratchFolds) {
+            data.report(fold.model(), isTuned ? tuned.scorable(fold.predictions()) : fold.predictions(), progress);
+        }
+        Optional<String> objection = isTuned
+                ? objection(tuned, heldOut.tuned(), heldOut.tunedPolicy(), chosen.model())
+                : objection(tuned, heldOut.scratch(), DecisionPolicy.STANDARD, chosen.model());
+        return new Outcome.FineTuning(
+                data.reason(),
+                data.corpus(),
+                chosen.warned(warnings(tuned, objection, isTuned)).finished(data.columns()),
+                data.named(isTuned ? tuned.learner() : settings.learner(options.seed())),
+                metrics(
+                        chosen,
+                        tuned.knowsAllArticles() ? Optional.of(scratch) : Optional.empty(),
+                        selection,
+                        compared.choice()),
+                data.named(base),
+                selection,
+                selection,
+                isTuned ? tuned.leftOut() : List.of(),
+                objection);
+    }
+
+    /** Checks the labels, and compares the chosen model's held-out predictions with the base model under the same topic setting. */
+    private Optional<String> objection(
+            ArticleFit tuned, List<Prediction> ofChosen, DecisionPolicy policy, Model chosen) {
+        StartingModel base = tuned.base();
+        List<String> labels = corpus.labels();
+        Objections objections =
+                new Objections(base.name(), data.labels(), SamplingUnits.of(corpus, options.bySite()), options.seed());
+        Optional<String> reversed =
+                objections.reversedLabels(Fold.decided(base.model().anySubject(), labels, corpus.counted())
+                        .predictions());
+        if (reversed.isPresent() || tuned.knowsAllArticles()) {
+            return reversed;
+        }
+        List<Example> rows = ofChosen.stream().map(Prediction::example).toList();
+        return objections.worseOnArticles(new Change(
+                Fold.decided(TopicSetting.like(chosen, base.model()), labels, rows)
+                        .predictions(),
+                ofChosen.stream().map(row -> row.decided(labels, policy)).toList()));
+    }
+
+    private static List<String> warnings(ArticleFit tuned, Optional<String> objection, boolean isTuned) {
+        List<String> warnings = new ArrayList<>();
+        objection.ifPresent(found -> warnings.add(found + "."));
+        warnings.addAll(tuned.warnings());
+        if (!isTuned) {
+            warnings.add("the model from scratch knows only your labels, and none of the boilerplate that the "
+                    + tuned.base().name() + " model removes. Check it on other articles.");
+        }
+        return warnings;
+    }
+
+    /** Adds the comparison. The scores of a {@code substitute} from scratch stand in if the fine-tuned model has no held-out ones. */
+    private ObjectNode metrics(
+            ScoredModel chosen, Optional<ScoredModel> substitute, ModelSelection selection, Optional<Choice> choice) {
+        ObjectNode json = chosen.metrics();
+        substitute.ifPresent(scratch -> {
+            json.remove("decisions");
+            json.setAll(data.named(scratch).evaluation().toJson());
+        });
+        json.put("scoresOf", substitute.isPresent() ? ModelSelection.FROM_SCRATCH : selection.chosen());
+        selection.writeTo(json.putObject("selection"));
+        choice.ifPresent(made -> made.addTo(json));
+        return json;
+    }
+}

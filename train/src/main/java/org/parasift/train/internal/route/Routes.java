@@ -1,0 +1,103 @@
+package org.parasift.train.internal.route;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.tuning.CleaningLabels;
+
+/**
+ * Selects how data is trained on. The first row that applies wins:
+ *
+ * <pre>
+ * several labels per text                                    MultiLabelRoute
+ * a model that stays in Tribuo's format                      TribuoRoute
+ * an option that rules out fine-tuning                       ScratchRoute
+ * two labels, of which one is to be dropped                  fine-tuning
+ * spam and either on-topic or geopolitics                    fine-tuning
+ * the two labels of a starting model that the user names     fine-tuning
+ * any other labels                                           ScratchRoute
+ * </pre>
+ *
+ * Fine-tuning is {@code TextTuningRoute} for single texts, and otherwise {@code ArticleTuningRoute}.
+ */
+public final class Routes {
+    /** Fewer rows with a label of their own are a trial with one example per label. */
+    private static final int MANY_UNIQUE_LABELS = 10;
+
+    private Routes() {}
+
+    /**
+     * Selects the route.
+     *
+     * @throws IllegalStateException if the options contradict each other
+     * @throws InputException if the labels look like ids, or an option asks for fine-tuning but they do not allow it
+     */
+    public static Route select(TrainingData data, TrainingOptions options) {
+        if (!options.anyway()) {
+            requireRepeatedLabels(data);
+        }
+        if (data.multiLabel().isPresent()) {
+            return new MultiLabelRoute(data.multiLabel().get(), options);
+        }
+        Optional<String> forTuning = options.fineTuningOption();
+        Optional<String> forScratch = options.scratchOption();
+        if (forTuning.isPresent() && forScratch.isPresent()) {
+            throw new IllegalStateException(
+                    forTuning.get() + " applies to fine-tuning and cannot be combined with " + forScratch.get());
+        }
+        Corpus corpus = data.corpus();
+        if (options.staysInTribuoFormat()) {
+            return new TribuoRoute(corpus, options);
+        }
+        if (forScratch.isPresent()) {
+            return new ScratchRoute(data, options, "from scratch, because of the option " + forScratch.get());
+        }
+        Optional<CleaningLabels> pair = CleaningLabels.of(
+                        corpus.labels(), options.labels().dropLabels())
+                .or(() -> ofStartingModel(corpus, options));
+        if (pair.isPresent()) {
+            TuningData tuning = new TuningData(corpus, data.columns(), pair.get());
+            return corpus.plain() ? new TextTuningRoute(tuning, options) : new ArticleTuningRoute(tuning, options);
+        }
+        if (forTuning.isPresent()) {
+            throw corpus.invalid(
+                    (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
+                    "the labels on-topic and spam, which " + forTuning.get()
+                            + " requires, or two others and --drop-label");
+        }
+        String cause = corpus.labels().size() > 2
+                ? "there are more than two labels"
+                : "nothing says which label is story and which is spam (see --drop-label)";
+        return new ScratchRoute(data, options, "from scratch, because " + cause);
+    }
+
+    /** Rejects a column of ids or of texts, from which nothing can be learned, and which takes very long to train on. */
+    private static void requireRepeatedLabels(TrainingData data) {
+        List<List<String>> rows = data.labelsByRow();
+        Map<String, Long> counts = rows.stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(label -> label, Collectors.counting()));
+        long alone = rows.stream()
+                .filter(labels ->
+                        !labels.isEmpty() && labels.stream().allMatch(label -> counts.getOrDefault(label, 0L) == 1))
+                .count();
+        if (alone >= MANY_UNIQUE_LABELS && 2 * alone > rows.size()) {
+            throw data.corpus()
+                    .invalid(
+                            counts.size() + " labels for " + rows.size() + " rows, as in a column of ids",
+                            "several rows per label; see --label-column and --text-column, or --anyway");
+        }
+    }
+
+    private static Optional<CleaningLabels> ofStartingModel(Corpus corpus, TrainingOptions options) {
+        return options.fineTuningOption()
+                .map(any -> options.start().get().model())
+                .filter(model -> model.labels().equals(corpus.labels()))
+                .flatMap(model -> CleaningLabels.of(model.labels(), model.dropLabels()));
+    }
+}

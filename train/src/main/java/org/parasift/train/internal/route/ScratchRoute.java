@@ -1,0 +1,113 @@
+package org.parasift.train.internal.route;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Intervals;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.data.SamplingUnits;
+import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.options.TrainingData;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.result.ScoredModel;
+import org.parasift.train.internal.scratch.Candidates;
+import org.parasift.train.internal.scratch.LinearTraining;
+import org.parasift.train.internal.tuning.CleaningLabels;
+import org.parasift.train.internal.tuning.LabelOptions;
+
+/**
+ * Selects a trainer and a recipe by cross-validation, and trains a model with them from scratch.
+ *
+ * @param reason says why this route applies
+ */
+record ScratchRoute(TrainingData data, TrainingOptions options, String reason) implements Route {
+    /** The built-in model checks the labels of at most this many rows. */
+    private static final int MAX_CHECKED_ROWS = 2000;
+
+    @Override
+    public Outcome.FromScratch train(Progress progress) {
+        Corpus corpus = data.corpus();
+        Candidates.Selected selected = Candidates.of(corpus, options).select(corpus, options, progress);
+        // Progress counts the final run as the last part of the work, after one part for each candidate that was tried.
+        int tried = selected.lines().size();
+        ScoredModel scored = LinearTraining.of(corpus, selected.best(), options)
+                .train(
+                        labelOptions(),
+                        selected.lines(),
+                        (what, done, of) -> progress.step(what, tried * of + done, (tried + 1) * of),
+                        fold -> progress.fold(fold.model(), fold.predictions()))
+                .withRemovals();
+        if (!DropLabelRequirement.isIn(scored.model().manifest())) {
+            scored = scored.warned(adviceOnCleaning().stream().toList());
+        }
+        return new Outcome.FromScratch(
+                reason,
+                corpus,
+                scored.finished(data.columns()),
+                selected.best().learner(options.seed()),
+                selected.choice(),
+                options.siteSplit(corpus).map(sites -> scores(selected.best(), sites)),
+                options.anyway() ? Optional.empty() : reversedLabels());
+    }
+
+    /** Articles of on-topic and spam get no label thresholds, because their model is for cleaning. */
+    private LabelOptions labelOptions() {
+        boolean isForCleaning = !data.corpus().plain() && CleaningLabels.areStandard(data.corpus());
+        return new LabelOptions(
+                options.labels().choosesThresholds() && options.hasDefaultMethod() && !isForCleaning,
+                options.labels().dropLabels());
+    }
+
+    /** Says how to get a model that is safe for articles, if this one removes paragraphs. */
+    Optional<String> adviceOnCleaning() {
+        List<String> labels = data.corpus().labels();
+        List<String> named = options.labels().dropLabels();
+        List<String> dropped = named.isEmpty() ? List.of("spam") : named;
+        if (!labels.containsAll(dropped)) {
+            return Optional.empty();
+        }
+        List<String> steps = new ArrayList<>();
+        if (labels.size() > 2) {
+            steps.add("merge the labels into two");
+        }
+        if (CleaningLabels.of(labels, named).isEmpty()) {
+            steps.add("train with --drop-label " + dropped.get(0));
+        }
+        options.scratchOption().ifPresent(option -> steps.add("omit " + option));
+        return Optional.of("a model from scratch can remove much of a story. For one that cleans articles safely, "
+                + String.join(" and ", steps) + ".");
+    }
+
+    private Scores scores(Candidate settings, Split split) {
+        List<Prediction> heldOut =
+                LinearTraining.of(data.corpus(), split, settings, options).crossValidate(labelOptions());
+        return Scores.of(data.corpus().labels(), heldOut, options.seed(), Intervals.NONE);
+    }
+
+    /** Only the labels on-topic and spam have a meaning that the built-in model can check. */
+    private Optional<String> reversedLabels() {
+        Corpus corpus = data.corpus();
+        if (!CleaningLabels.areStandard(corpus)) {
+            return Optional.empty();
+        }
+        StartingModel builtIn = StartingModel.builtIn();
+        List<Example> rows = corpus.counted();
+        int step = 1 + rows.size() / MAX_CHECKED_ROWS;
+        List<Example> sample = IntStream.iterate(0, i -> i < rows.size(), i -> i + step)
+                .mapToObj(rows::get)
+                .toList();
+        return new Objections(builtIn.name(), CleaningLabels.STANDARD, SamplingUnits.of(corpus), options.seed())
+                .reversedLabels(
+                        Fold.of(builtIn.model(), corpus.labels(), sample).predictions());
+    }
+}

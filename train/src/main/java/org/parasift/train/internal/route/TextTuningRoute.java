@@ -1,0 +1,185 @@
+package org.parasift.train.internal.route;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Model;
+import org.parasift.classify.NetworkRows;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.calibration.ThresholdChoice;
+import org.parasift.train.internal.data.SamplingUnits;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.CrossValidator;
+import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.eval.PairedComparison;
+import org.parasift.train.internal.finetune.FineTuner;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.StartingModel;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Choice;
+import org.parasift.train.internal.result.ModelSelection;
+import org.parasift.train.internal.result.ModelSelection.Candidate;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.result.ScoredModel;
+import org.parasift.train.internal.route.Objections.Change;
+import org.parasift.train.internal.scratch.Candidates;
+import org.parasift.train.internal.scratch.LinearTraining;
+import org.parasift.train.internal.tuning.LabelOptions;
+
+/**
+ * Fine-tunes on single texts. The fine-tuned model, the base model and one from scratch are compared by the labels that {@code
+ * predict} would give, and by the rows that {@code clean} would remove. The fine-tuned one is always selected, because one from
+ * scratch cannot clean articles.
+ */
+final class TextTuningRoute implements Route {
+    private static final String SPAM = "spam";
+
+    /** The steps that progress counts. The caller has done the first, which is reading the data. */
+    private static final int STEPS = 5;
+
+    private final TuningData data;
+    private final TrainingOptions options;
+
+    /** The data with the standard labels. */
+    private final Corpus corpus;
+
+    /** The options for that data, whose label {@code spam} is removed without being named. */
+    private final LabelOptions labelOptions;
+
+    TextTuningRoute(TuningData data, TrainingOptions options) {
+        this.data = data;
+        this.options = options;
+        this.corpus = data.standard();
+        this.labelOptions = new LabelOptions(options.labels().choosesThresholds(), List.of());
+    }
+
+    @Override
+    public Outcome.FineTuning train(Progress progress) {
+        StartingModel base = data.standard(options.start().get());
+        Split split = options.split(corpus);
+        progress.step("fine-tuning", 1, STEPS);
+        FineTuner tuner = new FineTuner(base.model(), options.seed());
+        List<Example> leftOut = new ArrayList<>();
+        Model tuned = tuner.fit(corpus, leftOut::add);
+
+        progress.step("cross-validating the fine-tuned model", 2, STEPS);
+        ThresholdChoice thresholds = crossValidate(tuner, split, NetworkRows.hasSingleTexts(tuned), progress);
+        List<Prediction> ofTuned = thresholds.predictions();
+
+        progress.step("training from scratch", 3, STEPS);
+        Candidates.Selected scratch = Candidates.defaults(corpus).select(corpus, options, Progress.NONE);
+        List<Prediction> ofScratch =
+                LinearTraining.of(corpus, split, scratch.best(), options).crossValidate(labelOptions);
+        List<Example> rows = ofTuned.stream().map(Prediction::example).toList();
+        List<Prediction> ofBase = Fold.of(base.model(), corpus.labels(), rows).predictions();
+
+        progress.step("writing", 4, STEPS);
+        DecisionPolicy basePolicy = base.model().policy();
+        ModelSelection selection = selection(base, counts(ofTuned), counts(ofScratch), counts(ofBase));
+        Change removed = new Change(decided(ofBase, basePolicy), decided(ofTuned, tuned.policy()));
+        ModelSelection removals = selection(
+                base, removals(ofTuned, tuned.policy()), removalsFromScratch(ofScratch), removals(ofBase, basePolicy));
+        Objections objections = new Objections(base.name(), data.labels(), SamplingUnits.of(corpus), options.seed());
+        Optional<String> objection = objections
+                .reversedLabels(ofBase)
+                .or(() -> objections.worseOnTexts(new Change(ofBase, ofTuned), removed));
+        List<String> warnings = warnings(base, ofTuned, ofScratch);
+        objection.ifPresent(found -> warnings.add(0, found + "."));
+
+        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
+        ScoredModel scored = data.named(ScoredModel.fineTuned(
+                        thresholds.applyTo(tuned), base.name(), corpus, options.seed(), split, evaluation, ofTuned)
+                .withChoice(scratch.lines())
+                .warned(warnings));
+        return new Outcome.FineTuning(
+                data.reason(),
+                data.corpus(),
+                scored.finished(data.columns()),
+                data.named(tuner::fitTexts),
+                metrics(scored, selection, removals, scratch.choice()),
+                data.named(base),
+                selection,
+                removals,
+                leftOut,
+                objection);
+    }
+
+    private ThresholdChoice crossValidate(FineTuner tuner, Split split, boolean allowsThresholds, Progress progress) {
+        List<List<Prediction>> folds = new ArrayList<>();
+        CrossValidator.DEFAULT.run(
+                split.folds(),
+                fold -> Fold.of(tuner.fitTexts(split.train(fold)), corpus.labels(), split.test(fold)),
+                first -> {},
+                fold -> {
+                    data.report(fold.model(), fold.predictions(), progress);
+                    folds.add(fold.predictions());
+                });
+        return ThresholdChoice.of(folds, corpus.labels(), allowsThresholds ? labelOptions : LabelOptions.MOST_PROBABLE);
+    }
+
+    private static ObjectNode metrics(
+            ScoredModel scored, ModelSelection selection, ModelSelection removals, Optional<Choice> choice) {
+        ObjectNode metrics = scored.metrics().put("scoresOf", ModelSelection.FINE_TUNED);
+        ObjectNode candidates = metrics.putObject("selection");
+        selection.writeTo(candidates);
+        removals.addTo(candidates, "removed");
+        choice.ifPresent(made -> made.addTo(metrics));
+        return metrics;
+    }
+
+    private ModelSelection selection(StartingModel base, Decisions ofTuned, Decisions ofScratch, Decisions ofBase) {
+        return new ModelSelection(
+                List.of(
+                        new Candidate(ModelSelection.FINE_TUNED, true, Optional.of(ofTuned), Optional.empty()),
+                        new Candidate(ModelSelection.FROM_SCRATCH, false, Optional.of(ofScratch), Optional.empty()),
+                        new Candidate(data.asCandidate(base.name()), false, Optional.of(ofBase), Optional.empty())),
+                "it learns your labels, and can also clean articles");
+    }
+
+    private List<Prediction> decided(List<Prediction> rows, DecisionPolicy policy) {
+        return rows.stream().map(row -> row.decided(corpus.labels(), policy)).toList();
+    }
+
+    private Decisions removals(List<Prediction> rows, DecisionPolicy policy) {
+        return Decisions.of(corpus.labels(), rows, policy).orElseThrow();
+    }
+
+    /** A label threshold above 0.5 raises the drop threshold of a linear model, so it removes only what it labels spam. */
+    private Decisions removalsFromScratch(List<Prediction> rows) {
+        return counts(rows.stream()
+                .map(row -> row.label().equals(SPAM) ? row.decided(corpus.labels(), DecisionPolicy.STANDARD) : row)
+                .toList());
+    }
+
+    /** Counts a row as dropped if its predicted label is spam. */
+    private static Decisions counts(List<Prediction> rows) {
+        long spam =
+                rows.stream().filter(row -> row.example().label().equals(SPAM)).count();
+        List<Prediction> predicted =
+                rows.stream().filter(row -> row.label().equals(SPAM)).toList();
+        long correct = predicted.stream().filter(row -> !row.isWrong()).count();
+        return new Decisions(predicted.size(), correct, 0, 0, spam, rows.size() - spam);
+    }
+
+    private List<String> warnings(StartingModel base, List<Prediction> ofTuned, List<Prediction> ofScratch) {
+        List<String> warnings = new ArrayList<>();
+        if (!TrainedOn.files(base.model(), corpus).isEmpty()) {
+            warnings.add("this data trained the " + base.name()
+                    + " model, so its score and the fine-tuned score are optimistically biased.");
+        }
+        if (counts(ofScratch).f1() > counts(ofTuned).f1()
+                && PairedComparison.of(corpus.labels(), ofTuned, ofScratch, SamplingUnits.of(corpus), options.seed())
+                        .isClear()) {
+            warnings.add("the model from scratch labels these texts clearly better. If you do not need to clean"
+                    + " articles, train with --from-scratch.");
+        }
+        return warnings;
+    }
+}

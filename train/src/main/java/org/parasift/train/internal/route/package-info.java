@@ -1,0 +1,14 @@
+/**
+ * The ways to train a model. Internal: may change in any release. Start with {@code Routes}, which selects one {@code Route}:
+ *
+ * <ul>
+ *   <li>{@code ScratchRoute} selects the settings of a model from scratch, and trains it.
+ *   <li>{@code ArticleTuningRoute} fine-tunes on articles, and {@code TextTuningRoute} on single texts.
+ *   <li>{@code MultiLabelRoute} trains with several labels per text.
+ *   <li>{@code TribuoRoute} trains a model that stays in Tribuo's format.
+ * </ul>
+ */
+@NullMarked
+package org.parasift.train.internal.route;
+
+import org.jspecify.annotations.NullMarked;

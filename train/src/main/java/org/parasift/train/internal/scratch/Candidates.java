@@ -1,0 +1,140 @@
+package org.parasift.train.internal.scratch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Intervals;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.ExtractedRows;
+import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.options.NamedRecipe;
+import org.parasift.train.internal.options.Progress;
+import org.parasift.train.internal.options.Recipes;
+import org.parasift.train.internal.options.TrainingOptions;
+import org.parasift.train.internal.result.Choice;
+
+/**
+ * Lists the trainers and recipes that a run from scratch compares, and selects one by cross-validation. The most accurate
+ * wins, or the first in a tie.
+ *
+ * @param prefersFirst whether these are defaults, of which another one must be clearly better than the first
+ */
+public record Candidates(List<Candidate> all, boolean prefersFirst) {
+    /** The standard errors by which a candidate must lead a preferred one. */
+    private static final double CLEAR_LEAD = 1.5;
+
+    public Candidates {
+        all = List.copyOf(all);
+    }
+
+    /** The settings to train with, and the comparison if there were several. */
+    public record Selected(Candidate best, Optional<Choice> choice) {
+        /** Describes the compared settings for the manifest. */
+        public List<String> lines() {
+            return choice.map(Choice::lines).orElse(List.of());
+        }
+    }
+
+    /** Returns the candidates of a run without options. */
+    public static Candidates defaults(Corpus corpus) {
+        return new Candidates(DefaultSettings.candidates(corpus, Optional.empty()), true);
+    }
+
+    /** Returns the candidates that the options name, or else the defaults. */
+    public static Candidates of(Corpus corpus, TrainingOptions options) {
+        if (!options.hasDefaultMethod()) {
+            return new Candidates(named(options, TrainerSpec.USUAL, Recipes.defaultName(corpus)), false);
+        }
+        return new Candidates(
+                options.encoder()
+                        .map(encoder -> EncoderCandidates.of(corpus, encoder))
+                        .orElseGet(() -> DefaultSettings.candidates(corpus, options.vectors())),
+                true);
+    }
+
+    /** Lists the candidates for multi-label data. */
+    public static List<Candidate> of(MultiLabelCorpus corpus, TrainingOptions options) {
+        Optional<SentenceEncoder> encoder = options.encoder();
+        if (options.hasDefaultMethod() && encoder.isPresent()) {
+            return EncoderCandidates.of(corpus, encoder.get());
+        }
+        if (options.hasDefaultMethod() && options.vectors().isEmpty()) {
+            return DefaultSettings.candidates(corpus);
+        }
+        return named(options, DefaultSettings.MULTI_LABEL_TRAINER, "words");
+    }
+
+    /** Combines each named recipe with each named trainer. A default stands in if the options name none. */
+    private static List<Candidate> named(TrainingOptions options, TrainerSpec defaultTrainer, String defaultRecipe) {
+        List<TrainerSpec> trainers = options.trainers().isEmpty() ? List.of(defaultTrainer) : options.trainers();
+        List<NamedRecipe> recipes = options.recipes().isEmpty()
+                ? List.of(new NamedRecipe(
+                        defaultRecipe, Recipes.named(defaultRecipe).orElseThrow()))
+                : options.recipes();
+        List<Candidate> all = new ArrayList<>();
+        for (NamedRecipe recipe : recipes) {
+            trainers.forEach(trainer -> all.add(withVectors(trainer, recipe, options.vectors())));
+        }
+        return all;
+    }
+
+    private static Candidate withVectors(TrainerSpec trainer, NamedRecipe given, Optional<VectorTable> vectors) {
+        String name = given.name();
+        boolean isBuiltIn = Recipes.named(name).isPresent();
+        if (vectors.isEmpty() && !(isBuiltIn && name.endsWith(Recipes.WITH_VECTORS))) {
+            return new Candidate(trainer, given.recipe(), name);
+        }
+        boolean signed = !(trainer instanceof TrainerSpec.NaiveBayes);
+        FeatureRecipe recipe = Recipes.withVectors(given.recipe(), vectors.orElseGet(VectorTable::builtIn), signed);
+        String suffix = recipe.encoder().isPresent() ? EncoderCandidates.WITH_ENCODER : Recipes.WITH_VECTORS;
+        return new Candidate(trainer, recipe, isBuiltIn ? name.replace(Recipes.WITH_VECTORS, "") + suffix : name);
+    }
+
+    /** Cross-validates the candidates, unless there is only one. Progress leaves one step for the final run, and gets no folds. */
+    public Selected select(Corpus corpus, TrainingOptions options, Progress progress) {
+        if (all.size() == 1) {
+            return new Selected(all.get(0), Optional.empty());
+        }
+        Split split = options.split(corpus);
+        List<Choice.Tried> tried = new ArrayList<>();
+        @Nullable ExtractedRows rows = null;
+        List<Prediction> first = List.of();
+        int best = 0;
+        for (Candidate candidate : all) {
+            progress.step("trying " + (tried.size() + 1) + " of " + all.size(), tried.size(), all.size() + 1);
+            if (rows == null || !rows.recipe().equals(candidate.recipe())) {
+                rows = new ExtractedRows(corpus.counted(), candidate.recipe());
+            }
+            List<Prediction> predictions =
+                    new LinearTraining(corpus, split, rows, candidate.trainer(), options).uncalibrated();
+            first = tried.isEmpty() ? predictions : first;
+            Scores scores = Scores.of(corpus.labels(), predictions, options.seed(), Intervals.NONE);
+            tried.add(new Choice.Tried(candidate, scores.accuracy(), scores.macroF1()));
+            if (scores.accuracy() > tried.get(best).accuracy()
+                    && leads(predictions, first, prefersFirst ? CLEAR_LEAD : 0)) {
+                best = tried.size() - 1;
+            }
+        }
+        return new Selected(all.get(best), Optional.of(new Choice(tried, all.get(best))));
+    }
+
+    /** Applies McNemar's statistic to the rows that exactly one candidate classifies correctly. */
+    private static boolean leads(List<Prediction> one, List<Prediction> other, double standardErrors) {
+        int wins = 0;
+        int losses = 0;
+        for (int i = 0; i < one.size(); i++) {
+            wins += other.get(i).isWrong() && !one.get(i).isWrong() ? 1 : 0;
+            losses += one.get(i).isWrong() && !other.get(i).isWrong() ? 1 : 0;
+        }
+        return wins - losses > standardErrors * Math.sqrt(wins + losses);
+    }
+}

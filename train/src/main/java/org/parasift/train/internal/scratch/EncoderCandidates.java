@@ -1,0 +1,75 @@
+package org.parasift.train.internal.scratch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.internal.vectors.VectorTable;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.fit.TrainerConfig;
+import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.options.Candidate;
+import org.parasift.train.internal.options.Recipes;
+
+/** Lists the settings that a run with a sentence encoder compares: the encoder with words, alone, and then the usual ones. */
+final class EncoderCandidates {
+    /** The suffix of a recipe's name that says that it also reads the encoder. */
+    static final String WITH_ENCODER = "+encoder";
+
+    private static final int COST_ALONE = 3;
+    private static final int COST_WITH_WORDS = 10;
+
+    /** With more rows, the words are more reliable, so the vector gets less weight than they have. */
+    private static final int FEW_ROWS = 400;
+
+    private static final double REDUCED_SCALE = 0.7;
+
+    /**
+     * The limit of rows times models for Tribuo's trainer, which copies each value into an object for every model. Above it,
+     * Parasift's solver fits the same regression several times as fast.
+     */
+    private static final int MAX_TRIBUO_ROWS = 50_000;
+
+    private EncoderCandidates() {}
+
+    /** Lists the candidates, the preferred one first. */
+    static List<Candidate> of(Corpus corpus, SentenceEncoder encoder) {
+        return Stream.concat(
+                        withEncoder(corpus, encoder, 1), DefaultSettings.candidates(corpus, Optional.empty()).stream())
+                .toList();
+    }
+
+    /** Lists the candidates for multi-label data. */
+    static List<Candidate> of(MultiLabelCorpus corpus, SentenceEncoder encoder) {
+        return Stream.concat(
+                        withEncoder(corpus.texts(), encoder, corpus.labels().size()),
+                        DefaultSettings.candidates(corpus).stream())
+                .toList();
+    }
+
+    private static Stream<Candidate> withEncoder(Corpus corpus, SentenceEncoder encoder, int models) {
+        long rows = corpus.counted().size();
+        VectorTable table = VectorTable.ofEncoder(encoder);
+        FeatureRecipe alone = new FeatureRecipe(Set.of(), List.of(new FeatureFamily.Vectors(table)), Weighting.BINARY);
+        FeatureRecipe words = Candidate.fast(corpus).recipe();
+        List<FeatureFamily> both = new ArrayList<>(words.families());
+        both.add(new FeatureFamily.Vectors(table, rows <= FEW_ROWS ? 1 : REDUCED_SCALE, true));
+        FeatureRecipe combined = new FeatureRecipe(words.tailorings(), both, words.weighting());
+        String name = Recipes.defaultName(corpus) + WITH_ENCODER;
+        return Stream.of(
+                new Candidate(trainer(COST_WITH_WORDS, rows * models), combined, name),
+                new Candidate(trainer(COST_ALONE, rows * models), alone, "encoder"));
+    }
+
+    private static TrainerSpec trainer(int cost, long rows) {
+        return rows <= MAX_TRIBUO_ROWS
+                ? new TrainerSpec.Configured(TrainerConfig.logisticRegression(cost))
+                : TrainerSpec.parse("liblinear(cost=" + cost + ")");
+    }
+}
