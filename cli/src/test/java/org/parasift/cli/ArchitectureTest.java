@@ -44,13 +44,8 @@ import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.cli.command.Verbs;
-import org.parasift.train.CalibrationMethod;
-import org.parasift.train.Choice;
-import org.parasift.train.MultiLabelRun;
-import org.parasift.train.TrainRun;
 import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
-import org.parasift.train.internal.result.ModelSelection;
 
 /** The architecture rules that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -82,11 +77,6 @@ class ArchitectureTest {
         Topic.class,
         Verdict.class,
         WebPage.class
-    };
-
-    /** The only types of the package {@code train} that the options and the details of a run may use. */
-    private static final Class<?>[] TRAINING_VALUES = {
-        CalibrationMethod.class, Choice.class, ModelSelection.class, MultiLabelRun.Tried.class, TrainRun.Progress.class
     };
 
     @ArchTest
@@ -121,16 +111,14 @@ class ArchitectureTest {
 
     /**
      * {@code Verbs} is public API, so it stays in the package that the commands depend on although it creates them. The
-     * value types of {@code classify} likewise stay next to the classes that call its internal packages, and
-     * so do the released records of {@code train}.
+     * value types of {@code classify} likewise stay next to the classes that call its internal packages.
      */
     @ArchTest
     static final ArchRule packagesHaveNoCycles = slices().matching("org.parasift.(**)")
             .should()
             .beFreeOfCycles()
             .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"))
-            .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES))
-            .ignoreDependency(resideInAPackage("org.parasift.train.internal.run"), belongToAnyOf(TRAINING_VALUES));
+            .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES));
 
     /** The other tests run on the class path, where a missing export goes unnoticed. */
     @ArchTest
@@ -225,15 +213,14 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "org.tribuo..", "com.oracle.labs..", "de.bwaldvogel.liblinear..", "ml.dmlc.xgboost4j..");
 
-    /** Routing and selection exist once, behind {@code Training}. */
+    /** Routing and selection exist once, behind {@code Routes}. */
     @ArchTest
-    static final ArchRule theProgramTrainsThroughTraining = noClasses()
+    static final ArchRule onlyRoutesTrainFromScratch = noClasses()
             .that()
-            .resideInAPackage("org.parasift.cli.command.training")
+            .resideOutsideOfPackages("org.parasift.train.internal.route", "org.parasift.train.internal.scratch")
             .should()
-            .callMethodWhere(target(owner(resideInAPackage("org.parasift.train")))
-                    .and(target(nameMatching("run|preferringFirst|candidates|defaultCandidates")))
-                    .and(not(target(owner(type(Training.class))))));
+            .dependOnClassesThat()
+            .resideInAPackage("org.parasift.train.internal.scratch");
 
     @ArchTest
     static final ArchRule formatLibrariesLiveInIoOnly = noClasses()

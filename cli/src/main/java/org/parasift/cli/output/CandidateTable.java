@@ -17,8 +17,7 @@ import org.parasift.train.internal.text.TextTable;
  * @param removals what the candidates remove, if the selection counts the labels of single texts
  * @param story the label of the story
  */
-record CandidateTable(
-        ModelSelection selection, Optional<ModelSelection> removals, boolean ofSingleTexts, String story) {
+record CandidateTable(ModelSelection selection, ModelSelection removals, boolean ofSingleTexts, String story) {
     String text() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(new ArrayList<>(List.of("model")));
@@ -27,7 +26,7 @@ record CandidateTable(
         if (ofSingleTexts) {
             text.append("How well each model labels held-out texts (label F1), and cleans them (1 is perfect)\n");
             addColumn(rows, "label F1", selection, Candidate::heldOut, Decisions::f1);
-            removals.ifPresent(removed -> addRemovals(rows, "", removed, Candidate::heldOut));
+            addRemovals(rows, "", removals, Candidate::heldOut);
         } else {
             text.append("How well each model removes spam and keeps the story of held-out articles (1 is perfect)\n");
             addRemovals(rows, "", selection, Candidate::heldOut);

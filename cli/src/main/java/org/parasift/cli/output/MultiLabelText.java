@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.MultiLabelRun;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;
+import org.parasift.train.internal.result.Outcome;
+import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.text.LabelTable;
 import org.parasift.train.internal.text.TextTable;
 
@@ -22,8 +23,8 @@ public final class MultiLabelText {
     private MultiLabelText() {}
 
     /** Describes a training run without the {@linkplain TrainingText#nextCommand next command}. */
-    public static String details(MultiLabelRun.Result result, MultiLabelCorpus corpus, boolean toFile)
-            throws IOException {
+    public static String details(Outcome.MultiLabel result, TrainingOutput files, boolean toFile) throws IOException {
+        MultiLabelCorpus corpus = result.data();
         StringBuilder text = new StringBuilder("data      " + corpus.texts().name() + ": "
                 + NumberFormats.count(corpus.size(), "text") + ", "
                 + NumberFormats.count(corpus.labels().size(), "label")
@@ -31,21 +32,21 @@ public final class MultiLabelText {
         if (result.tried().size() > 1) {
             text.append(candidates(result));
         }
-        text.append(scores(result.chosen().scores(), SUMMARY_LABELS));
+        text.append(scores(result.scores(), SUMMARY_LABELS));
         text.append("\n" + TrainingMethodText.trainerLine(result.classifier().manifest()));
         text.append("threshold " + rule(result.classifier()) + "\n");
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
-        Path model = result.files().get(0);
+        Path model = files.model();
         text.append("wrote     " + (toFile ? model : "standard output") + " (" + Files.size(model) + " bytes)\n");
         if (toFile) {
-            result.files().stream().skip(1).forEach(file -> text.append("          " + TrainingText.near(file) + "\n"));
+            files.all().stream().skip(1).forEach(file -> text.append("          " + TrainingText.near(file) + "\n"));
         }
         return text.toString();
     }
 
-    private static String candidates(MultiLabelRun.Result result) {
+    private static String candidates(Outcome.MultiLabel result) {
         StringBuilder text = new StringBuilder(TrainingText.TRIED + "tried     micro F1  macro F1\n");
-        for (MultiLabelRun.Tried one : result.tried()) {
+        for (Outcome.MultiLabel.Tried one : result.tried()) {
             text.append(String.format(
                     Locale.ROOT,
                     "%-12s%.4f    %.4f  %s, recipe %s\n",

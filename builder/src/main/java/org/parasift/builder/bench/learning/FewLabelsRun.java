@@ -221,10 +221,8 @@ public final class FewLabelsRun {
     private static long defaultRun(TextDataset draw) {
         TrainingOptions options = TrainingOptions.builder()
                 .scratchOption("--from-scratch")
-                .labels(
-                        LabelOptions
-                                .MOST_PROBABLE) // the tables compare accuracy, for which label thresholds are not
-                                                // chosen
+                .labels(LabelOptions.MOST_PROBABLE) // the tables compare accuracy, for which label thresholds are not
+                // chosen
                 .build();
         Route route = Routes.select(TrainingData.of(draw.train(), CsvColumns.USUAL), options);
         return correct(draw, ((Outcome.SingleLabel) route.train(Progress.NONE)).model());
