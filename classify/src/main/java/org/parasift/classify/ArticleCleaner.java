@@ -117,7 +117,7 @@ public final class ArticleCleaner {
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
         ArticleAnalysis analysis = own.analyze(body, wholeLines);
         List<String> dropLabels =
-                own.model().labelRules().dropLabels(own.model().policy());
+                ModelImpl.of(own.model()).labelRules().dropLabels(own.model().policy());
         Predictions ofBody = Predictions.of(analysis, body, rules, dropLabels);
         Predictions predictions = own.export(article)
                 .map(text -> new FieldRules(text, rules, dropLabels)
@@ -225,7 +225,7 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no topic model
      */
     public ArticleCleaner topicThreshold(double probability) {
-        return with(own -> own.with(own.model().withSubjectThreshold(probability)));
+        return with(own -> own.with(ModelImpl.of(own.model()).withSubjectThreshold(probability)));
     }
 
     /**
@@ -306,7 +306,7 @@ public final class ArticleCleaner {
      *
      * @param templates the templates, for example from {@link TemplateLearner}; they replace any in the model
      * @return a cleaner that applies them
-     * @throws IllegalArgumentException unless the model {@linkplain Model#supportsTemplates() supports templates}
+     * @throws IllegalArgumentException unless the model has two labels, one of which it drops
      */
     public ArticleCleaner withTemplates(SiteTemplates templates) {
         return with(own -> own.withTemplates(templates));

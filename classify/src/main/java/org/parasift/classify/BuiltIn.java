@@ -13,6 +13,8 @@ final class BuiltIn {
     /** The JDK copies each read through a native buffer of the same size. */
     private static final int CHUNK = 1 << 16;
 
+    private static final String FOLDER = "/org/parasift/classify/";
+
     private BuiltIn() {}
 
     interface Parser<T> {
@@ -25,7 +27,7 @@ final class BuiltIn {
     }
 
     static <T> T read(String resource, Parser<T> parser) {
-        try (InputStream in = BuiltIn.class.getResourceAsStream(resource)) {
+        try (InputStream in = BuiltIn.class.getResourceAsStream(FOLDER + resource)) {
             if (in == null) {
                 throw new ModelFormatException("no built-in model: this parasift-classify was built without " + resource
                         + " (load your own model)");

@@ -337,7 +337,7 @@ public final class CleanedArticle {
     private DecisionReasons decisionReasons() {
         Model model = classifier.model();
         DecisionPolicy policy = model.policy();
-        return new DecisionReasons(policy, model.labelRules().dropLabels(policy));
+        return new DecisionReasons(policy, ModelImpl.of(model).labelRules().dropLabels(policy));
     }
 
     private List<RemovedSpan> explainCuts() {

@@ -52,7 +52,7 @@ record ExportedLines(Article article, ParagraphClassifier classifier, IntPredica
         Verdict own = classifier.classifyPlainText(line.text());
         Verdict placed = new Verdict(place, own.label(), own.probability(), own.decision(), own.probabilities());
         Model model = classifier.model();
-        List<String> dropLabels = model.labelRules().dropLabels(model.policy());
+        List<String> dropLabels = ModelImpl.of(model).labelRules().dropLabels(model.policy());
         boolean modelDecides = line.phrase().isEmpty() && Collections.disjoint(model.labels(), dropLabels);
         return new ExportedLine(
                 line.text(),

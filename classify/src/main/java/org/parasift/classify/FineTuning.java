@@ -14,8 +14,6 @@ import org.parasift.features.internal.hash.KeyTable;
 /**
  * A linear correction of a model's spam score: {@code scale * score + bias + weights · features}. The features are those of
  * the model's own recipe. The topic score is not affected. Immutable and thread-safe.
- *
- * @see Model#fineTuned
  */
 public final class FineTuning {
     private final double scale;

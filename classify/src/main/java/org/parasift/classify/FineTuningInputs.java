@@ -32,7 +32,7 @@ public interface FineTuningInputs {
      */
     static void extract(ParagraphClassifier classifier, Article article, FineTuningInputs into) {
         FeatureVector features = new FeatureVector();
-        Pipeline pipeline = classifier.model().pipeline();
+        Pipeline pipeline = ModelImpl.of(classifier.model()).pipeline();
         UnitTable table = pipeline.analyzer().analyze(article, classifier.settings());
         for (int line = 0; line < table.lines(); line++) {
             UnitScores scores = table.ofLine(line).prediction.scores();

@@ -5,11 +5,11 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A hand-set rule that overrides learned scores. {@link Model#without} and {@link MarkupModel#without} switch a rule off,
+ * A hand-set rule that overrides learned scores. A model can switch a rule off,
  * to measure it or to store a model that does not need it.
  */
 public enum FixedRule {
-    /** Raises the score for unrelated text within a run of such paragraphs; see {@link RunSmoothing}. */
+    /** Raises the score for unrelated text within a run of such paragraphs. */
     RUN_SMOOTHING,
     /** Keeps a paragraph in another language than its English article for review. */
     FOREIGN_PARAGRAPH,
@@ -35,9 +35,9 @@ public enum FixedRule {
     REPEAT,
     /** Drops blocks in comment containers after a page's story. */
     COMMENT,
-    /** Drops exact copies of earlier paragraphs in plain text. Requires a {@link LanguageIdModel}. */
+    /** Drops exact copies of earlier paragraphs in plain text. Requires a trained language identifier. */
     REPEATED_PARAGRAPH,
-    /** Lets the text model read the English paragraphs of an article in another language. Requires a {@link LanguageIdModel}. */
+    /** Lets the text model read the English paragraphs of an article in another language. Requires a trained language identifier. */
     ENGLISH_PARAGRAPH;
 
     /** {@return whether the rule belongs to a markup model rather than a text model} */

@@ -13,7 +13,7 @@ public final class LinearModels {
     private LinearModels() {}
 
     /**
-     * Creates the same model as {@link Model#linear(FeatureRecipe, List, Link, double[], long[], double[], Knowledge)}, but
+     * Creates the same model as {@link ModelImpl#linear(FeatureRecipe, List, Link, double[], long[], double[], Knowledge)}, but
      * reads the weights from a function.
      *
      * @param recipe the features to extract
@@ -26,7 +26,7 @@ public final class LinearModels {
      * @return the model
      * @throws IllegalArgumentException if the sizes do not match, a key is repeated or a weight is not finite
      */
-    public static Model of(
+    public static ModelImpl of(
             FeatureRecipe recipe,
             List<String> labels,
             Link link,
@@ -38,8 +38,9 @@ public final class LinearModels {
             double[] all = IntStream.range(0, Math.multiplyExact(keys.length, 2))
                     .mapToDouble(weights)
                     .toArray();
-            return Model.linear(recipe, labels, link, bias, keys, all, knowledge);
+            return ModelImpl.linear(recipe, labels, link, bias, keys, all, knowledge);
         }
-        return new Model(recipe, labels, link, new LinearScorer(LinearWeights.sorted(bias, keys, weights)), knowledge);
+        return new ModelImpl(
+                recipe, labels, link, new LinearScorer(LinearWeights.sorted(bias, keys, weights)), knowledge);
     }
 }

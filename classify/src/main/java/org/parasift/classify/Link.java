@@ -11,8 +11,8 @@ public enum Link {
     ONE_VS_REST,
     /**
      * Applies the logistic function to the highest of several scores, each of which supports the second of two labels.
-     * The built-in model scores boilerplate, text from unrelated articles and {@linkplain Model#anySubject off-topic
-     * articles}, in this order.
+     * The built-in model scores boilerplate, text from unrelated articles and off-topic
+     * articles, in this order.
      */
     EITHER;
 

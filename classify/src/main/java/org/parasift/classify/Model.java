@@ -1,530 +1,39 @@
 package org.parasift.classify;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.format.SelfCheck;
-import org.parasift.classify.internal.legacy.TreeScorer;
-import org.parasift.classify.internal.math.weights.LinearWeights;
-import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
-import org.parasift.classify.internal.parts.settings.LabelNames;
-import org.parasift.classify.internal.parts.settings.PassSettings;
-import org.parasift.classify.internal.parts.template.PageTuning;
-import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
-import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
-import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.pipeline.score.LinearScorer;
-import org.parasift.classify.internal.pipeline.score.NetworkScorer;
-import org.parasift.classify.internal.pipeline.score.Scorer;
-import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /**
- * Holds everything needed to classify: feature recipe, labels, weights, trees or network, calibration, thresholds and provenance.
- * Read one with {@link ModelFile}, or take it from {@link ParagraphClassifier#model()}. To apply it, pass it to
- * {@link ParagraphClassifier#of(Model)}.
+ * A trained model with its labels, thresholds and provenance. Read one with {@link ModelFile}, or take it from {@link
+ * ParagraphClassifier#model()}. To apply it, pass it to {@link ParagraphClassifier#of(Model)}.
  *
  * <p>Models are immutable and thread-safe. A method that changes a setting returns a copy, so use its result:
  *
  * <pre>{@code
  * Model cautious = ParagraphClassifier.builtIn().model().withDropThreshold(0.9);
- * ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(cautious.withBuiltInMarkup()));
+ * ModelFile.write(cautious.withBuiltInMarkup(), Path.of("cautious.psm"));
  * }</pre>
  *
- * <h2>Kinds of model</h2>
- *
- * <ul>
- *   <li>A <em>network</em> scores each paragraph in the context of its article. The built-in model is one.
- *   <li>A <em>tree model</em> has boosted {@link #trees()}. Tribuo's XGBoost trainer gives one, and old news models are of this kind.
- *   <li>A {@linkplain #linear <em>linear model</em>} has one weight per feature and label.
- * </ul>
- *
- * <p>A <em>news model</em> is a network, or a tree model whose link is {@link Link#EITHER}.
- *
- * <table class="striped">
- *   <caption>Methods that apply only to some models</caption>
- *   <tr><th scope="col">Methods</th><th scope="col">Apply to</th><th scope="col">With other models</th></tr>
- *   <tr>
- *     <td>{@link #size}, {@link #key}, {@link #weight}, {@link #compact}</td>
- *     <td>linear and fine-tuned models</td>
- *     <td>the size is 0, and compacting has no effect</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #trees()}, {@link #smoothing}, {@link #secondTrees}</td>
- *     <td>tree models</td>
- *     <td>are empty</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #fineTuned}</td>
- *     <td>networks, and the trees of a Tribuo trainer for two labels</td>
- *     <td>throws; check {@link #canBeFineTuned}</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #withTopicModel}, {@link #withLanguageIdModel}, {@link #withSegmentModel}</td>
- *     <td>news models</td>
- *     <td>throw</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #topicModel}, {@link #languageIdModel}, {@link #segmentModel}, {@link #otherLanguages}</td>
- *     <td>news models that have this part</td>
- *     <td>are empty</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #anySubject}, {@link #keepOtherLanguages}, {@link #keepUnrelated}, {@link #without}</td>
- *     <td>news models</td>
- *     <td>change no prediction</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #withSubjectThreshold}</td>
- *     <td>news models with a topic model</td>
- *     <td>throws</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #withDropThreshold}</td>
- *     <td>any model that has the drop label of its {@link #policy}</td>
- *     <td>throws</td>
- *   </tr>
- *   <tr>
- *     <td>{@link #withTemplates}</td>
- *     <td>any model with that label and one other</td>
- *     <td>throws; check {@link #supportsTemplates}</td>
- *   </tr>
- * </table>
- *
- * <p>"Throws" refers to an {@link IllegalArgumentException}. Labels, calibration, policy and manifest apply to every kind. In
- * method names, "subject" means topic.
+ * <p>A <em>news model</em>, such as the built-in one, scores each paragraph in the context of its article. A model that
+ * was trained from scratch scores each text on its own. You can call every method on both; one that switches off a part
+ * that the model lacks changes no prediction. In method names, "subject" means topic.
  */
-public final class Model {
-    private final ModelParts parts;
-    private final ModelMetadata metadata;
-    private final Pipeline pipeline;
-
-    Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
-        this(ModelParts.of(recipe, labels, link, scorer, knowledge), ModelMetadata.NONE);
-    }
-
-    Model(ModelParts parts, ModelMetadata metadata) {
-        this.parts = parts;
-        this.metadata = metadata;
-        this.pipeline = new Pipeline(parts, metadata);
-    }
-
-    /**
-     * Creates a linear model. Its probabilities are {@code link} applied to {@code bias + sum of value * weight}. Weights are
-     * stored in single precision.
-     *
-     * @param recipe the features to extract
-     * @param labels at least two labels, sorted
-     * @param link how scores become probabilities
-     * @param bias one intercept per label
-     * @param keys distinct feature keys, in any order
-     * @param weights for each feature, one weight per label
-     * @return the model
-     * @throws IllegalArgumentException if the sizes do not match, a key is repeated or a weight is not finite
-     */
-    public static Model linear(
-            FeatureRecipe recipe, List<String> labels, Link link, double[] bias, long[] keys, double[] weights) {
-        return linear(recipe, labels, link, bias, keys, weights, Knowledge.NONE);
-    }
-
-    /**
-     * Creates a linear model whose features use learned tables.
-     *
-     * @param recipe the features to extract
-     * @param labels at least two labels, sorted
-     * @param link how scores become probabilities
-     * @param bias one intercept per label
-     * @param keys distinct feature keys, in any order
-     * @param weights for each feature, one weight per label
-     * @param knowledge the tables that the recipe requires
-     * @return the model
-     */
-    public static Model linear(
-            FeatureRecipe recipe,
-            List<String> labels,
-            Link link,
-            double[] bias,
-            long[] keys,
-            double[] weights,
-            Knowledge knowledge) {
-        int count = labels.size();
-        if (bias.length != count || weights.length != (long) keys.length * count) {
-            throw new IllegalArgumentException(bias.length + " biases and " + weights.length + " weights for "
-                    + keys.length + " features of " + count + " labels");
-        }
-        LinearWeights sorted =
-                count == 2 ? WeightChanges.ofTwo(link, bias, keys, weights) : LinearWeights.sorted(bias, keys, weights);
-        return new Model(recipe, labels, link, new LinearScorer(sorted), knowledge);
-    }
-
-    /**
-     * Creates a model of boosted trees over the recipe's dense features.
-     *
-     * @param recipe the features to extract
-     * @param labels at least two labels, sorted
-     * @param link how scores become probabilities
-     * @param trees one output per label; for two labels, alternatively one output (the log-odds of the second label), or with
-     *     {@link Link#EITHER} several such outputs
-     * @param knowledge the learned tables that the recipe requires
-     * @return the model
-     */
-    public static Model trees(FeatureRecipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
-        Trees own = labels.size() == 2 && trees.outputs() == 2 && link == Link.SOFTMAX ? trees.difference() : trees;
-        return new Model(
-                recipe, labels, link, new TreeScorer(own.ensemble(), Optional.empty(), Optional.empty()), knowledge);
-    }
-
-    /** {@return the features that the model extracts} */
-    public FeatureRecipe recipe() {
-        return parts.recipe();
-    }
+public abstract class Model {
+    /** Creates a model. Only Parasift may extend this class. */
+    protected Model() {}
 
     /** {@return the labels, sorted} */
-    public List<String> labels() {
-        return labelNames().named(parts.labels());
-    }
+    public abstract List<String> labels();
 
-    /** {@return how scores become probabilities} */
-    public Link link() {
-        return parts.link();
-    }
-
-    /**
-     * Keeps only the highest-weighted features, with 8-bit weights. In a fine-tuned model this applies to the fine-tuning
-     * weights. Trees are not affected.
-     *
-     * @param mostFeatures the maximum number of features
-     * @return a copy without self-checks, or this model if it has no linear weights
-     */
-    public Model compact(int mostFeatures) {
-        if (parts.linearWeights().isEmpty()) {
-            return this;
-        }
-        ModelParts small = parts.compact(mostFeatures);
-        return rescored(small)
-                .withNames(WeightChanges.only(small.linearWeights().orElseThrow(), names()));
-    }
-
-    /** {@return the number of weighted features of a linear model or of the fine-tuning stage; otherwise 0} */
-    public int size() {
-        return parts.size();
-    }
-
-    /**
-     * Returns the key of a weighted feature.
-     *
-     * @param row the feature's index, below {@link #size}
-     * @return its key
-     * @throws IndexOutOfBoundsException if there is no such row; see {@link Trees#asked} for the features of trees
-     */
-    public long key(int row) {
-        return parts.key(row);
-    }
-
-    /**
-     * Returns a feature's weight for a label. With two labels, the two weights differ only in sign.
-     *
-     * @param row the feature's index, below {@link #size}
-     * @param label the label's index
-     * @return the weight
-     * @throws IndexOutOfBoundsException if there is no such row or label
-     */
-    public double weight(int row, int label) {
-        return parts.weight(row, labelNames().index(label));
-    }
-
-    /** {@return whether {@link #fineTuned} accepts this model: a network, or the trees of a Tribuo trainer for two labels} */
-    public boolean canBeFineTuned() {
-        return scorer().acceptsCorrection(link()) && !isOldTreeModel();
-    }
-
-    /** The trees of a Tribuo trainer have neither this link nor learned tables. */
-    private boolean isOldTreeModel() {
-        return scorer() instanceof TreeScorer
-                && (link() == Link.EITHER || !knowledge().equals(Knowledge.NONE));
-    }
-
-    /** {@return the correction applied to the model's score, if the model is fine-tuned} */
-    public Optional<FineTuning> fineTuning() {
-        return Optional.ofNullable(parts.tuning());
-    }
-
-    /**
-     * Applies a correction to this model's score. If the model is already fine-tuned, both corrections are merged into one.
-     *
-     * @param tuning a correction fitted to this model's scores
-     * @return a copy without self-checks, because its probabilities differ
-     * @throws IllegalArgumentException if the model {@linkplain #canBeFineTuned cannot be fine-tuned}
-     */
-    public Model fineTuned(FineTuning tuning) {
-        if (isOldTreeModel()) {
-            throw new IllegalArgumentException(
-                    "an old tree model cannot be fine-tuned (start from the built-in model instead)");
-        }
-        return withCorrection(tuning);
-    }
-
-    Model withCorrection(FineTuning tuning) {
-        FineTuning merged = fineTuning().map(first -> first.then(tuning)).orElse(tuning);
-        return rescored(parts.withTuning(merged));
-    }
-
-    /** {@return the trees, if this is a tree model} */
-    public Optional<Trees> trees() {
-        return scorer() instanceof TreeScorer tree ? Optional.of(new Trees(tree.trees())) : Optional.empty();
-    }
-
-    /**
-     * Disables the topic filter, so that only boilerplate is removed. The copy's manifest has {@code subject = any}.
-     *
-     * @return a copy without self-checks, or this model if it has no topic filter
-     */
-    public Model anySubject() {
-        if (!judgesSubject()) {
-            return this;
-        }
-        SortedMap<String, String> manifest = new TreeMap<>(manifest());
-        manifest.put("subject", "any");
-        TopicFilter disabled =
-                topicModel().map(model -> new TopicFilter(model, false)).orElse(null);
-        return rescored(parts.withTopic(disabled)).withManifest(manifest);
-    }
-
-    /** {@return the article-level topic model; empty for models from before format version 3} */
-    public Optional<TopicModel> topicModel() {
-        return topicFilter()
-                .map(TopicFilter::model)
-                .map(topic -> languageIdModel().map(topic::with).orElse(topic));
-    }
-
-    /**
-     * Sets the topic model and enables the topic filter. It replaces any topic score of the trees.
-     *
-     * @param model the topic model
-     * @return a copy without self-checks, because its probabilities differ
-     * @throws IllegalArgumentException if this is not a news model
-     */
-    public Model withTopicModel(TopicModel model) {
-        SortedMap<String, String> manifest = new TreeMap<>(manifest());
-        manifest.remove("subject", "any");
-        return rescored(parts.withTopicModel(model)).withManifest(manifest);
-    }
-
-    /**
-     * Moves the threshold of the topic model. Lower values keep more articles.
-     *
-     * @param probability the probability of geopolitics below which an article is off-topic
-     * @return a copy without self-checks, because its probabilities differ
-     * @throws IllegalArgumentException if the probability is not between 0 and 1, or there is no topic model
-     */
-    public Model withSubjectThreshold(double probability) {
-        TopicFilter topic = parts.topic();
-        if (topic == null) {
-            throw new IllegalArgumentException("the model has no topic model");
-        }
-        // Whoever lowers the threshold expects to get single paragraphs back too.
-        ModelParts own = probability < topic.model().threshold() ? parts.withoutSingleTopic() : parts;
-        return rescored(own.withTopic(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
-    }
-
-    /** {@return a copy that classifies web pages with the built-in markup model, recorded as {@code markup = built-in}} */
-    public Model withBuiltInMarkup() {
-        return with(metadata.withOptions(options().withBuiltInMarkup()));
-    }
-
-    /** {@return whether web pages are classified by the {@linkplain #withBuiltInMarkup built-in markup model}} */
-    public boolean usesMarkup() {
-        return options().usesMarkup();
-    }
-
-    /** {@return whether the model drops off-topic articles} */
-    public boolean judgesSubject() {
-        return pipeline.filtersTopic();
-    }
-
-    /** {@return the learned tables that the features use; the built-in model has none} */
-    public Knowledge knowledge() {
-        return parts.knowledge();
-    }
-
-    /** {@return the calibration applied to probabilities} */
-    public Calibration calibration() {
-        return metadata.calibration();
-    }
-
-    /** {@return the review and drop thresholds} */
-    public DecisionPolicy policy() {
-        DecisionPolicy own = metadata.policy();
-        return labelNames().isStandard()
-                ? own
-                : new DecisionPolicy(labelNames().named(own.dropLabel()), own.review(), own.drop());
-    }
+    /** {@return the features that the model extracts; a network uses them only for fine-tuning} */
+    public abstract FeatureRecipe recipe();
 
     /** {@return the provenance: data, settings, versions and metrics} */
-    public SortedMap<String, String> manifest() {
-        return metadata.manifest();
-    }
-
-    /** {@return readable names of the highest-weighted features, by key} */
-    public SortedMap<Long, String> names() {
-        return metadata.names();
-    }
-
-    /**
-     * Replaces the calibration.
-     *
-     * @param calibration the new calibration
-     * @return a copy
-     */
-    public Model with(Calibration calibration) {
-        return with(metadata.withCalibration(calibration));
-    }
-
-    /** Replaces the learned tables, and drops the self-checks. */
-    Model with(Knowledge other) {
-        return rescored(parts.withKnowledge(other));
-    }
-
-    /** {@return the smoothing of one score across neighbouring paragraphs, if any; a network has none} */
-    public Optional<RunSmoothing> smoothing() {
-        return scorer() instanceof TreeScorer tree ? tree.smoothing() : Optional.empty();
-    }
-
-    /** {@return the second-stage trees, which rescore each paragraph in its context, if any; a network has none} */
-    public Optional<Trees> secondTrees() {
-        return scorer() instanceof TreeScorer tree ? tree.second().map(Trees::new) : Optional.empty();
-    }
-
-    /**
-     * Replaces the thresholds.
-     *
-     * @param policy the new thresholds
-     * @return a copy
-     */
-    public Model with(DecisionPolicy policy) {
-        String dropLabel = labelNames().standard(policy.dropLabel());
-        return with(metadata.withPolicy(new DecisionPolicy(dropLabel, policy.review(), policy.drop())));
-    }
-
-    /**
-     * Moves the threshold at which a paragraph is dropped. Lower values remove more boilerplate, and more story text. Unlike
-     * {@link #with(DecisionPolicy)}, this does not change which articles the topic filter removes.
-     *
-     * @param probability the spam probability at or above which a paragraph is dropped
-     * @return a copy, whose review threshold is at most the new one
-     * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no label to drop
-     */
-    public Model withDropThreshold(double probability) {
-        if (!(probability >= 0 && probability <= 1)) {
-            throw new IllegalArgumentException("drop threshold " + probability + " (expected 0 to 1)");
-        }
-        DecisionPolicy old = policy();
-        if (!labels().contains(old.dropLabel())) {
-            throw new IllegalArgumentException("the model has no label '" + old.dropLabel() + "' to drop");
-        }
-        DecisionPolicy policy =
-                new DecisionPolicy(metadata.policy().dropLabel(), Math.min(old.review(), probability), probability);
-        return with(metadata.withPolicy(policy).withOptions(options().keepingTopicDropThreshold(old.drop())));
-    }
-
-    /** {@return the labels of the paragraphs that cleaning removes; empty if the model lacks that of its {@link #policy}} */
-    public List<String> dropLabels() {
-        return labels().contains(policy().dropLabel()) ? labelRules().dropLabels(policy()) : List.of();
-    }
-
-    /**
-     * Names the labels that cleaning removes. The {@link #policy} applies to the sum of their probabilities. If the model
-     * removed other labels before, its drop and review thresholds are reset to 0.5. With two labels, the drop threshold is at
-     * least the {@linkplain #labelThresholds label's own}.
-     *
-     * <p>A model from scratch that has seen no article cleans only after this call, or if its training named the labels.
-     *
-     * @param labels some, but not all, of the model's labels
-     * @return a copy, or this model if it already cleans by removing these labels
-     * @throws IllegalArgumentException for an unknown label, for none or all of them, or if this is a news model, whose
-     *     label to remove is fixed
-     */
-    public Model withDropLabels(Collection<String> labels) {
-        List<String> sorted = labels.stream().distinct().sorted().toList();
-        LabelRules.requireSomeOf(labels(), sorted);
-        if (options().requiresDropLabel()) {
-            return withManifest(DropLabelRequirement.metIn(manifest())).withDropLabels(sorted);
-        }
-        if (sorted.equals(dropLabels())) {
-            return this;
-        }
-        if (link() == Link.EITHER) {
-            throw new IllegalArgumentException("a news model can drop only the label " + policy().dropLabel());
-        }
-        String first = labelNames().standard(sorted.get(0));
-        double drop = labelRules().thresholds().dropThreshold(parts.labels().indexOf(first));
-        return with(metadata.withPolicy(new DecisionPolicy(first, DecisionPolicy.STANDARD.review(), drop))
-                .withLabelRules(labelRules().withFurtherDropLabels(sorted.subList(1, sorted.size()))));
-    }
-
-    /**
-     * Returns the thresholds that select {@link Verdict#label()}: the label whose probability, divided by its threshold, is
-     * highest. They change neither probabilities nor decisions. A news model applies them only to single texts, and only
-     * if it was fine-tuned on such texts.
-     *
-     * @return one threshold per label, or none if the model predicts the most probable label
-     */
-    public List<Double> labelThresholds() {
-        return labelNames().reordered(labelRules().thresholds().values());
-    }
-
-    /**
-     * Replaces the {@linkplain #labelThresholds label thresholds}. A label with a lower threshold is predicted more often.
-     *
-     * @param thresholds one threshold per label, between 0 and 1; or none, to predict the most probable label
-     * @return a copy
-     * @throws IllegalArgumentException if their number or a value is wrong
-     */
-    public Model withLabelThresholds(List<Double> thresholds) {
-        return with(
-                metadata.withLabelRules(labelRules().withThresholds(labelNames().reordered(thresholds))));
-    }
-
-    /** {@return the site templates that override the model's decisions} */
-    public SiteTemplates templates() {
-        return parts.templates();
-    }
-
-    /** {@return whether the model has two labels, one of which it drops, as site templates require} */
-    public boolean supportsTemplates() {
-        return labels().size() == 2 && labels().contains(policy().dropLabel());
-    }
-
-    /**
-     * Replaces the site templates. They are stored in the model file with their example lines.
-     *
-     * @param templates the templates, or {@link SiteTemplates#NONE}
-     * @return a copy
-     * @throws IllegalArgumentException unless the model {@linkplain #supportsTemplates() supports templates}
-     */
-    public Model withTemplates(SiteTemplates templates) {
-        if (templates.isEmpty() && templates().isEmpty()) {
-            return this;
-        }
-        requireTemplateSupport();
-        return new Model(parts.withTemplates(templates), metadata);
-    }
-
-    void requireTemplateSupport() {
-        if (!supportsTemplates()) {
-            throw new IllegalArgumentException("site templates require a model with two labels, one of them '"
-                    + policy().dropLabel() + "', not " + labels());
-        }
-    }
+    public abstract SortedMap<String, String> manifest();
 
     /**
      * Replaces the manifest. Four of its entries record options that affect predictions: {@code markup}, {@code
@@ -534,201 +43,99 @@ public final class Model {
      * @param manifest the new entries
      * @return a copy
      */
-    public Model withManifest(Map<String, String> manifest) {
-        return with(metadata.withManifest(manifest));
-    }
+    public abstract Model withManifest(Map<String, String> manifest);
+
+    /** {@return the review and drop thresholds} */
+    public abstract DecisionPolicy policy();
 
     /**
-     * Replaces the readable feature names.
+     * Replaces the review and drop thresholds.
      *
-     * @param names names by feature key
+     * @param policy the new thresholds
      * @return a copy
      */
-    public Model withNames(Map<Long, String> names) {
-        return with(metadata.withNames(names));
-    }
+    public abstract Model withPolicy(DecisionPolicy policy);
 
     /**
-     * Sets the texts of the self-checks. {@link ModelFile} stores their probabilities when it writes the model, and verifies
-     * them when it reads it. A model with a sentence encoder stores none, because its probabilities vary slightly by processor.
+     * Moves the threshold at which a paragraph is dropped. Lower values remove more boilerplate, and more story text. Unlike
+     * {@link #withPolicy}, this does not change which articles the topic filter removes.
      *
-     * @param texts the texts to store in the model
-     * @return a copy
+     * @param probability the spam probability at or above which a paragraph is dropped
+     * @return a copy, whose review threshold is at most the new one
+     * @throws IllegalArgumentException if the probability is not between 0 and 1, or there are no {@link #dropLabels}
      */
-    public Model withGolden(List<String> texts) {
-        if (recipe().encoder().isPresent()) {
-            return with(metadata.withSelfChecks(List.of()));
-        }
-        Analyzer analyzer = pipeline.analyzer();
-        List<SelfCheck> checks = texts.stream()
-                .map(text -> new String(text.getBytes(UTF_8), UTF_8)) // a file cannot hold an unpaired surrogate
-                .map(text -> SelfCheck.of(text, analyzer.selfCheck(text)))
-                .toList();
-        return with(metadata.withSelfChecks(checks));
-    }
+    public abstract Model withDropThreshold(double probability);
 
-    /** {@return the separate model for plain text and Markdown in languages other than English; a network needs none} */
-    public Optional<MarkupModel> otherLanguages() {
-        return Optional.ofNullable(parts.otherLanguages()).map(Supplier::get);
-    }
-
-    /** {@return whether a network or a model for {@linkplain #otherLanguages other languages} cleans text that is not English} */
-    public boolean cleansOtherLanguages() {
-        return parts.otherLanguages() != null
-                || (scorer() instanceof NetworkScorer network && network.cleansOtherLanguages());
-    }
-
-    /** Adds the trees for other languages, which only stored models have. */
-    Model withOtherLanguages(MarkupModel lines) {
-        return new Model(parts.withOtherLanguages(() -> lines), metadata);
-    }
-
-    /** {@return the trained language identifier; empty if the model uses hand-written rules or is not a news model} */
-    public Optional<LanguageIdModel> languageIdModel() {
-        return Optional.ofNullable(parts.languageId());
-    }
+    /** {@return the labels of the paragraphs that cleaning removes; empty if the model lacks that of its {@link #policy}} */
+    public abstract List<String> dropLabels();
 
     /**
-     * Replaces the hand-written language rules with a trained identifier. This also turns on the rules {@link
-     * FixedRule#REPEATED_PARAGRAPH} and {@link FixedRule#ENGLISH_PARAGRAPH}, unless they are {@linkplain #without switched off}.
+     * Names the labels that cleaning removes. The {@link #policy} applies to the sum of their probabilities. If the model
+     * removed other labels before, its drop and review thresholds are reset to 0.5. With two labels, the drop threshold is at
+     * least the {@linkplain #labelThresholds label's own}.
      *
-     * @param identifier the identifier
-     * @return a copy
-     * @throws IllegalArgumentException if this is not a news model
+     * <p>A model from scratch that has seen no article cleans only after this call, or if its training named the labels.
+     *
+     * @param labels some of the model's labels
+     * @return a copy, or this model if it already cleans by removing these labels
+     * @throws IllegalArgumentException for an unknown label, for none or all of them, or for the label that marks the story
+     *     in a news model
      */
-    public Model withLanguageIdModel(LanguageIdModel identifier) {
-        return new Model(parts.withLanguageId(identifier), metadata);
-    }
-
-    /** {@return the model for missing and misplaced line breaks; if it is empty, only whole lines are removed} */
-    public Optional<SegmentModel> segmentModel() {
-        return Optional.ofNullable(parts.segments());
-    }
+    public abstract Model withDropLabels(Collection<String> labels);
 
     /**
-     * Sets the model that joins broken lines and finds boilerplate inside a line. With it, a phrase rule of {@link
-     * ArticleCleaner} applies to all lines that were joined with the one that contains the phrase.
+     * Returns the thresholds that select {@link Verdict#label()}: the label whose probability, divided by its threshold, is
+     * highest. They change neither probabilities nor decisions. A news model applies them only to single texts, and only
+     * if it was fine-tuned on such texts.
      *
-     * @param segments the segment model
-     * @return a copy
-     * @throws IllegalArgumentException if this is not a news model
+     * @return one threshold per label, or none if the model predicts the most probable label
      */
-    public Model withSegmentModel(SegmentModel segments) {
-        return new Model(parts.withSegments(segments), metadata);
-    }
+    public abstract List<Double> labelThresholds();
+
+    /**
+     * Replaces the {@linkplain #labelThresholds label thresholds}. A label with a lower threshold is predicted more often.
+     *
+     * @param thresholds one threshold per label, between 0 and 1; or none, to predict the most probable label
+     * @return a copy
+     * @throws IllegalArgumentException if their number or a value is wrong
+     */
+    public abstract Model withLabelThresholds(List<Double> thresholds);
+
+    /** {@return the site templates that override the model's decisions} */
+    public abstract SiteTemplates templates();
+
+    /**
+     * Replaces the site templates. They are stored in the model file with their example lines.
+     *
+     * @param templates the templates, or {@link SiteTemplates#NONE}
+     * @return a copy
+     * @throws IllegalArgumentException unless the model has two labels, one of which it drops
+     */
+    public abstract Model withTemplates(SiteTemplates templates);
+
+    /** {@return whether the model drops off-topic articles} */
+    public abstract boolean judgesSubject();
+
+    /**
+     * Disables the topic filter, so that only boilerplate is removed. The copy's manifest has {@code subject = any}.
+     *
+     * @return a copy, or this model if it has no topic filter
+     */
+    public abstract Model anySubject();
 
     /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */
-    public Model keepOtherLanguages() {
-        TopicFilter topic = parts.topic();
-        ModelParts english = topic == null
-                ? parts
-                : parts.withTopic(new TopicFilter(topic.model().inOneLanguage(), topic.enabled()));
-        if (scorer() instanceof NetworkScorer network) {
-            english = english.withScorer(new NetworkScorer(network.network(), false, network.generation()));
-        }
-        return rescored(english.withOtherLanguages(null));
-    }
+    public abstract Model keepOtherLanguages();
 
-    /** {@return a model without the pass that removes advertisements and paragraphs on another topic than their article} */
-    public Model keepUnrelated() {
-        return removesUnrelated() ? new Model(parts.keepingUnrelated(), metadata) : this;
-    }
+    /** {@return a model that does not look for advertisements and paragraphs on another topic than their article} */
+    public abstract Model keepUnrelated();
 
-    /** {@return whether the model has the pass that {@link #keepUnrelated} switches off} */
-    public boolean removesUnrelated() {
-        return parts.unrelated() != null && passSettings().removesUnrelated();
-    }
+    /** {@return a copy that classifies web pages with the built-in markup model, recorded as {@code markup = built-in}} */
+    public abstract Model withBuiltInMarkup();
 
-    /**
-     * Switches off a hand-set rule. A network applies only {@link FixedRule#FOREIGN_PARAGRAPH} and {@link
-     * FixedRule#REPEATED_PARAGRAPH}, so the others are already off.
-     *
-     * @param rule a rule for text
-     * @return the new model
-     */
-    public Model without(FixedRule rule) {
-        return new Model(parts.without(rule), metadata);
-    }
+    /** {@return the trained language identifier, if the model has one, as the built-in model does} */
+    public abstract Optional<LanguageIdModel> languageIdModel();
 
-    /** {@return the hand-set rules that are switched off} */
-    public Set<FixedRule> omittedRules() {
-        return parts.omitted();
-    }
-
-    Scorer scorer() {
-        return parts.scorer();
-    }
-
-    ModelOptions options() {
-        return metadata.options();
-    }
-
-    List<SelfCheck> selfChecks() {
-        return metadata.selfChecks();
-    }
-
-    Optional<TopicFilter> topicFilter() {
-        return Optional.ofNullable(parts.topic());
-    }
-
-    Optional<UnrelatedModel> unrelated() {
-        return Optional.ofNullable(parts.unrelated());
-    }
-
-    Model withUnrelated(@Nullable UnrelatedModel other) {
-        return new Model(parts.withUnrelated(other), metadata);
-    }
-
-    PassSettings passSettings() {
-        return parts.passSettings();
-    }
-
-    Model withPassSettings(PassSettings other) {
-        return new Model(parts.withPassSettings(other), metadata);
-    }
-
-    LabelRules labelRules() {
-        return metadata.labelRules();
-    }
-
-    LabelNames labelNames() {
-        return metadata.labelNames();
-    }
-
-    Model withLabelNames(LabelNames other) {
-        return other.equals(labelNames()) ? this : with(metadata.withLabelNames(other));
-    }
-
-    Optional<SingleTextModel> singleTexts() {
-        return Optional.ofNullable(parts.singleTexts());
-    }
-
-    Model withSingleTexts(SingleTextModel other) {
-        return new Model(parts.withSingleTexts(other), metadata);
-    }
-
-    Optional<PageTuning> pageTuning() {
-        return Optional.ofNullable(parts.pageTuning());
-    }
-
-    Model withPageTuning(PageTuning other) {
-        return new Model(parts.withPageTuning(other), metadata);
-    }
-
-    Pipeline pipeline() {
-        return pipeline;
-    }
-
-    Model with(ModelMetadata other) {
-        return new Model(parts, other);
-    }
-
-    Model with(Scorer other) {
-        return new Model(parts.withScorer(other), metadata);
-    }
-
-    /** Replaces parts in a way that changes the scores, and therefore drops the self-checks. */
-    private Model rescored(ModelParts other) {
-        return new Model(other, metadata.withSelfChecks(List.of()));
-    }
+    /** {@return a description in one line, such as {@code Model[linear, 5120 features; labels: business, sport]}} */
+    @Override
+    public abstract String toString();
 }

@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,7 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
+import org.parasift.classify.internal.parts.language.LanguageSection;
 import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 
@@ -38,7 +38,7 @@ public final class ModelFile {
     public static void write(Model model, Path file) throws IOException {
         if (Destination.isStream(file)) {
             try (OutputStream out = Destination.openStream(file)) {
-                out.write(bytes(model));
+                out.write(ModelSections.bytes(model));
             }
             return;
         }
@@ -49,7 +49,7 @@ public final class ModelFile {
         }
         Path partial = FileReplacement.preparePartial(target);
         try {
-            Files.write(partial, bytes(model));
+            Files.write(partial, ModelSections.bytes(model));
             FileReplacement.flush(partial);
             FileReplacement.replace(partial, target);
         } finally {
@@ -65,7 +65,7 @@ public final class ModelFile {
      * @throws IOException if writing fails
      */
     public static void write(Model model, OutputStream out) throws IOException {
-        ModelContainer.write(ModelSections.version(model), to -> ModelSections.write(model, to), out);
+        ModelSections.write(model, out);
     }
 
     /**
@@ -77,7 +77,7 @@ public final class ModelFile {
      * @throws ModelFormatException if the file is not a model that this version supports
      */
     public static Model read(Path file) throws IOException {
-        Model model = read(file, ModelFile::parse);
+        Model model = read(file, ModelSections::parse);
         model.recipe().encoder().ifPresent(encoder -> encoder.searchNear(file));
         return model;
     }
@@ -115,20 +115,18 @@ public final class ModelFile {
      * @throws ModelFormatException if the data is not a model that this version supports
      */
     public static Model read(InputStream in) throws IOException {
-        return parse(in.readAllBytes());
+        return ModelSections.parse(in.readAllBytes());
     }
 
-    static byte[] bytes(Model model) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            write(model, bytes);
-        } catch (IOException e) {
-            throw new IllegalStateException("writing into memory", e);
-        }
-        return bytes.toByteArray();
-    }
-
-    static Model parse(byte[] bytes) {
-        return ModelSections.read(ModelContainer.open(bytes));
+    /**
+     * Reads a language identifier that {@link LanguageIdModel#write} has stored.
+     *
+     * @param in the source, which is read to its end and stays open
+     * @return the identifier
+     * @throws IOException if reading fails
+     * @throws ModelFormatException if the data is not a language identifier that this version supports
+     */
+    public static LanguageIdModel readLanguageIdModel(InputStream in) throws IOException {
+        return new LanguageIdModelImpl(LanguageSection.readFile(in.readAllBytes()));
     }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.TreeModels;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
+import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.template.PageTuning;
@@ -50,7 +51,7 @@ record ModelParts(
         @Nullable Supplier<MarkupModel> otherLanguages,
         Set<FixedRule> omitted,
         SiteTemplates templates,
-        @Nullable LanguageIdModel languageId,
+        @Nullable LearnedDetector languageId,
         @Nullable SegmentModel segments,
         @Nullable UnrelatedModel unrelated,
         @Nullable SingleTextModel singleTexts,
@@ -227,7 +228,7 @@ record ModelParts(
         return changed(copy -> copy.templates = other);
     }
 
-    ModelParts withLanguageId(LanguageIdModel other) {
+    ModelParts withLanguageId(LearnedDetector other) {
         return changed(copy -> copy.languageId = other);
     }
 
@@ -302,7 +303,7 @@ record ModelParts(
         private @Nullable TopicFilter topic = topic();
         private @Nullable FineTuning tuning = tuning();
         private @Nullable Supplier<MarkupModel> otherLanguages = otherLanguages();
-        private @Nullable LanguageIdModel languageId = languageId();
+        private @Nullable LearnedDetector languageId = languageId();
         private @Nullable SegmentModel segments = segments();
         private @Nullable UnrelatedModel unrelated = unrelated();
         private @Nullable SingleTextModel singleTexts = singleTexts();

@@ -1,6 +1,8 @@
 package org.parasift.classify;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,7 +52,8 @@ final class ModelSections {
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
-    static int version(Model model) {
+    static int version(Model any) {
+        ModelImpl model = ModelImpl.of(any);
         if (!model.labelNames().isStandard()
                 || model.unrelated().flatMap(UnrelatedModel::wording).isPresent()) {
             return 10;
@@ -94,16 +97,16 @@ final class ModelSections {
                 : model.secondTrees().isPresent() ? 2 : 1;
     }
 
-    private static Optional<LabelRules> labelRules(Model model) {
+    private static Optional<LabelRules> labelRules(ModelImpl model) {
         return Optional.of(model.labelRules()).filter(rules -> !rules.equals(LabelRules.NONE));
     }
 
-    private static Optional<TopicModel> extendedTopic(Model model) {
+    private static Optional<TopicModel> extendedTopic(ModelImpl model) {
         return model.topicModel().filter(TopicModel::hasExtension);
     }
 
-    static void write(Model named, ModelWriter out) throws IOException {
-        Model model = named.withLabelNames(LabelNames.STANDARD);
+    private static void writeSections(ModelImpl named, ModelWriter out) throws IOException {
+        ModelImpl model = named.withLabelNames(LabelNames.STANDARD);
         RecipeSections.write(model.recipe(), out);
         out.section("LABL", to -> to.writeTexts(model.labels()));
         Knowledge knowledge = model.knowledge();
@@ -137,7 +140,7 @@ final class ModelSections {
         out.optional("TOPV", extendedTopic(model), TopicModel::writeExtension);
         out.optional("FINE", model.fineTuning(), FineTuning::write);
         out.optional("LANG", model.otherLanguages(), MarkupModel::writeSections);
-        out.optional("LGID", model.languageIdModel().map(LanguageIdModel::detector), LearnedDetector::write);
+        out.optional("LGID", model.languageDetector(), LearnedDetector::write);
         out.optional("SEGM", model.segmentModel().map(SegmentModel::segmenter), Segmenter::write);
         out.optional("UNRL", model.unrelated(), UnrelatedModel::write);
         out.optional("UNRT", model.unrelated().flatMap(UnrelatedModel::tuning), UnrelatedTuning::write);
@@ -171,7 +174,7 @@ final class ModelSections {
     }
 
     /** Scores the texts of the self-checks again, because the model may have changed since they were recorded. */
-    private static List<SelfCheck> currentSelfChecks(Model model) {
+    private static List<SelfCheck> currentSelfChecks(ModelImpl model) {
         if (model.selfChecks().isEmpty()) {
             return List.of();
         }
@@ -181,9 +184,30 @@ final class ModelSections {
                 .toList();
     }
 
+    /** Writes the whole file of a model. */
+    static void write(Model model, OutputStream out) throws IOException {
+        ModelImpl own = ModelImpl.of(model);
+        ModelContainer.write(version(own), to -> writeSections(own, to), out);
+    }
+
+    static byte[] bytes(Model model) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            write(model, bytes);
+        } catch (IOException e) {
+            throw new IllegalStateException("writing into memory", e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Reads the whole file of a model. */
+    static ModelImpl parse(byte[] bytes) {
+        return read(ModelContainer.open(bytes));
+    }
+
     /** Reads a model and verifies its self-checks. */
-    static Model read(ModelReader in) {
-        Model model = readUnverified(in);
+    static ModelImpl read(ModelReader in) {
+        ModelImpl model = readUnverified(in);
         try {
             Analyzer analyzer = model.pipeline().analyzer();
             model.selfChecks()
@@ -196,11 +220,11 @@ final class ModelSections {
     }
 
     /** Reads a model that the build has validated. Its optional parts are decoded on first use. */
-    static Model readTrusted(ModelReader in) {
+    static ModelImpl readTrusted(ModelReader in) {
         return readUnverified(in.trusted());
     }
 
-    private static Model readUnverified(ModelReader in) {
+    private static ModelImpl readUnverified(ModelReader in) {
         ModelContainer file = new ModelContainer(in, List.of(TAGS));
         try {
             FeatureRecipe recipe = RecipeSections.read(file);
@@ -245,9 +269,7 @@ final class ModelSections {
                     file.optional("TMPL", TemplateSection::read)
                             .map(SiteTemplates::of)
                             .orElse(SiteTemplates.NONE),
-                    file.optional("LGID", LearnedDetector::read)
-                            .map(LanguageIdModel::new)
-                            .orElse(null),
+                    file.optional("LGID", LearnedDetector::read).orElse(null),
                     file.optional("SEGM", Segmenter::read)
                             .map(SegmentModel::new)
                             .orElse(null),
@@ -255,7 +277,7 @@ final class ModelSections {
                     file.optional("SNGL", SingleTextModel::read).orElse(null),
                     file.optional("PAGE", PageTuning::read).orElse(null),
                     file.optional("PASS", PassSettings::read).orElse(PassSettings.DEFAULT));
-            return new Model(parts, metadata);
+            return new ModelImpl(parts, metadata);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }

@@ -34,7 +34,7 @@ import org.parasift.text.Article;
  */
 @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on types
 public final class NetworkRows {
-    private final Model parts;
+    private final ModelImpl parts;
     private final EnglishCheck english;
     private final UnitReader reader;
     private final NetworkInputs inputs;
@@ -46,9 +46,9 @@ public final class NetworkRows {
      * @param vectors the pretrained vectors
      */
     public NetworkRows(Model parts, SubwordVectors vectors) {
-        this.parts = parts;
-        this.english = parts.languageIdModel().orElseThrow().detector().englishCheck();
-        this.reader = new UnitReader(parts.segmentModel().orElseThrow().segmenter(), english, false, true);
+        this.parts = ModelImpl.of(parts);
+        this.english = this.parts.languageDetector().orElseThrow().englishCheck();
+        this.reader = new UnitReader(this.parts.segmentModel().orElseThrow().segmenter(), english, false, true);
         this.inputs = new NetworkInputs(vectors);
     }
 
@@ -58,7 +58,9 @@ public final class NetworkRows {
      * @param model any model
      */
     public static Optional<Network> networkOf(Model model) {
-        return model.scorer() instanceof NetworkScorer scorer ? Optional.of(scorer.network()) : Optional.empty();
+        return ModelImpl.of(model).scorer() instanceof NetworkScorer scorer
+                ? Optional.of(scorer.network())
+                : Optional.empty();
     }
 
     /**
@@ -68,7 +70,7 @@ public final class NetworkRows {
      * @param unrelated the weights of the pass
      */
     public static Model withUnrelated(Model model, UnrelatedModel unrelated) {
-        return model.withUnrelated(unrelated);
+        return ModelImpl.of(model).withUnrelated(unrelated);
     }
 
     /**
@@ -77,7 +79,7 @@ public final class NetworkRows {
      * @param model any model
      */
     public static LabelNames labelNames(Model model) {
-        return model.labelNames();
+        return ModelImpl.of(model).labelNames();
     }
 
     /**
@@ -87,7 +89,7 @@ public final class NetworkRows {
      * @param names the new names
      */
     public static Model withLabelNames(Model model, LabelNames names) {
-        return model.withLabelNames(names);
+        return ModelImpl.of(model).withLabelNames(names);
     }
 
     /**
@@ -97,7 +99,7 @@ public final class NetworkRows {
      * @param settings the numbers
      */
     public static Model withPassSettings(Model model, PassSettings settings) {
-        return model.withPassSettings(settings);
+        return ModelImpl.of(model).withPassSettings(settings);
     }
 
     /**
@@ -117,7 +119,8 @@ public final class NetworkRows {
      * @param tuning a correction that was fitted to the model's {@link #tunable} paragraphs
      */
     public static Model fineTuned(Model model, UnrelatedTuning tuning) {
-        return model.withUnrelated(model.unrelated().orElseThrow().fineTuned(tuning));
+        return ModelImpl.of(model)
+                .withUnrelated(ModelImpl.of(model).unrelated().orElseThrow().fineTuned(tuning));
     }
 
     /**
@@ -128,9 +131,10 @@ public final class NetworkRows {
      * @param story the other rows, whose close variants stay
      */
     public static Model withTaughtSpam(Model model, List<String> spam, List<String> story) {
-        return model.unrelated()
+        return ModelImpl.of(model)
+                .unrelated()
                 .flatMap(own -> own.wording().map(wording -> own.withWording(wording.taught(spam, story))))
-                .map(model::withUnrelated)
+                .<Model>map(ModelImpl.of(model)::withUnrelated)
                 .orElse(model);
     }
 
@@ -141,8 +145,11 @@ public final class NetworkRows {
      * @param further a regression that was fitted to the model's {@linkplain #singleTextRow rows}
      */
     public static Model withSingleTexts(Model model, SingleTextModel further) {
-        return model.withSingleTexts(
-                model.singleTexts().map(own -> own.plus(further)).orElse(further));
+        return ModelImpl.of(model)
+                .withSingleTexts(ModelImpl.of(model)
+                        .singleTexts()
+                        .map(own -> own.plus(further))
+                        .orElse(further));
     }
 
     /**
@@ -151,7 +158,7 @@ public final class NetworkRows {
      * @param model any model
      */
     public static boolean hasSingleTexts(Model model) {
-        return model.singleTexts().isPresent();
+        return ModelImpl.of(model).singleTexts().isPresent();
     }
 
     /**
@@ -171,8 +178,11 @@ public final class NetworkRows {
      * @param lines the lines that it was fine-tuned on, which are added to any earlier ones
      */
     public static Model withPageTuning(Model model, PageTuning lines) {
-        return model.withPageTuning(
-                model.pageTuning().map(own -> own.plus(lines)).orElse(lines));
+        return ModelImpl.of(model)
+                .withPageTuning(ModelImpl.of(model)
+                        .pageTuning()
+                        .map(own -> own.plus(lines))
+                        .orElse(lines));
     }
 
     /**
@@ -227,12 +237,12 @@ public final class NetworkRows {
                 null,
                 Set.of(),
                 SiteTemplates.NONE,
-                parts.languageIdModel().orElseThrow(),
+                parts.languageDetector().orElseThrow(),
                 parts.segmentModel().orElseThrow(),
                 null,
                 null,
                 null,
                 PassSettings.DEFAULT);
-        return new Model(own, ModelMetadata.NONE);
+        return new ModelImpl(own, ModelMetadata.NONE);
     }
 }

@@ -51,7 +51,7 @@ import org.parasift.text.ParagraphSplitter;
 public final class ParagraphClassifier {
     private static @Nullable ParagraphClassifier builtIn;
 
-    private final Model model;
+    private final ModelImpl model;
     private final Analyzers analyzers;
     private final ArticleSettings settings;
     private final Markup markup;
@@ -74,7 +74,7 @@ public final class ParagraphClassifier {
     }
 
     private ParagraphClassifier(
-            Model model,
+            ModelImpl model,
             Analyzers analyzers,
             ArticleSettings settings,
             Markup markup,
@@ -135,21 +135,21 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Creates a classifier for a model. It classifies web pages by their text, unless the model {@linkplain Model#usesMarkup uses
+     * Creates a classifier for a model. It classifies web pages by their text, unless the model {@linkplain Model#withBuiltInMarkup uses
      * markup}.
      *
      * @param model the model
      * @return the classifier
      */
     public static ParagraphClassifier of(Model model) {
-        return of(model, new Analyzers(model.pipeline()::analyzer));
+        return of(model, new Analyzers(ModelImpl.of(model).pipeline()::analyzer));
     }
 
     static ParagraphClassifier of(Model model, Analyzers analyzers) {
-        ModelOptions options = model.options();
+        ModelOptions options = ModelImpl.of(model).options();
         Markup markup =
                 options.usesMarkup() ? new Markup(() -> MarkupModel.builtInFor(options), false, null) : Markup.NONE;
-        return new ParagraphClassifier(model, analyzers, ArticleSettings.DEFAULT, markup, () -> "", null);
+        return new ParagraphClassifier(ModelImpl.of(model), analyzers, ArticleSettings.DEFAULT, markup, () -> "", null);
     }
 
     /** {@return the text model, which also supplies the thresholds and the topic filter for web pages} */
@@ -245,7 +245,7 @@ public final class ParagraphClassifier {
      *
      * @param templates the templates, for example from {@link TemplateLearner}
      * @return a classifier that applies them
-     * @throws IllegalArgumentException unless the model {@linkplain Model#supportsTemplates() supports templates}
+     * @throws IllegalArgumentException unless the model has two labels, one of which it drops
      */
     public ParagraphClassifier withTemplates(SiteTemplates templates) {
         return with(model.withTemplates(templates));
@@ -332,7 +332,7 @@ public final class ParagraphClassifier {
      * Estimates whether an article is about the model's topic, even if the topic filter is disabled.
      *
      * @param article the article
-     * @return the status and probability, or empty if the model has no {@linkplain Model#topicModel() topic model}
+     * @return the status and probability, or empty if the model has no topic model
      */
     public Optional<Topic> topic(Article article) {
         return model.topicModel()
@@ -485,7 +485,7 @@ public final class ParagraphClassifier {
         if (model.singleTexts().isPresent()) {
             return analyzer.analyze(Article.of("", List.of(text)), settings); // as training reads it
         }
-        if (model.pipeline().generation().readsOneLineAsArticle()) {
+        if (model.pipeline().readsOneLineAsArticle()) {
             Article line = ParagraphSplitter.split("", text);
             if (line.paragraphs().size() == 1) {
                 return analyzer.analyze(line, settings);

@@ -14,6 +14,7 @@ import org.parasift.classify.internal.parts.language.LanguageCheck;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.language.RuleBasedDetector;
 import org.parasift.classify.internal.parts.markup.BlockModel;
+import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.GeneralPasses;
@@ -80,7 +81,7 @@ final class Pipeline {
                 metadata.policy(),
                 metadata.options().topicPolicy(metadata.policy()),
                 parts.omitted(),
-                parts.templates().index(),
+                new TemplateIndex(parts.templates().list()),
                 Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter),
                 Optional.ofNullable(parts.unrelated()),
                 Optional.ofNullable(parts.singleTexts()),
@@ -109,9 +110,9 @@ final class Pipeline {
     }
 
     private static LanguageDetector languageDetector(ModelParts parts, FeatureExtractor extractor) {
-        LanguageIdModel learned = parts.languageId();
+        LanguageDetector learned = parts.languageId();
         if (learned != null) {
-            return learned.detector();
+            return learned;
         }
         return new RuleBasedDetector(
                 new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon()));
@@ -143,6 +144,11 @@ final class Pipeline {
     /** Creates the passes and buffers for one thread. */
     Analyzer analyzer() {
         return new Analyzer(passes, compiled);
+    }
+
+    /** Returns whether the model has learned that a headline on its own is a story, but only as an article. */
+    boolean readsOneLineAsArticle() {
+        return generation.readsOneLineAsArticle();
     }
 
     Generation generation() {

@@ -19,7 +19,7 @@ public final class Session {
     private final double[] probabilities;
     private final LabelNames names;
 
-    Session(Model model, ArticleSettings settings) {
+    Session(ModelImpl model, ArticleSettings settings) {
         this.analyzer = model.pipeline().analyzer();
         this.settings = settings;
         this.table = analyzer.textTable();

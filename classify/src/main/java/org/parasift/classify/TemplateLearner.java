@@ -86,10 +86,10 @@ public final class TemplateLearner {
      *
      * @param classifier scores the examples of recurring lines
      * @return the learner
-     * @throws IllegalArgumentException unless the model {@linkplain Model#supportsTemplates() supports templates}
+     * @throws IllegalArgumentException unless the model has two labels, one of which it drops
      */
     public static TemplateLearner of(ParagraphClassifier classifier) {
-        classifier.model().requireTemplateSupport();
+        ModelImpl.of(classifier.model()).requireTemplateSupport();
         return new TemplateLearner(classifier.withTemplates(SiteTemplates.NONE).anyTopic());
     }
 

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.parts.language.LanguageGroup;
 import org.parasift.classify.internal.parts.language.LanguageIdentifier;
+import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.topic.SubwordModel;
 import org.parasift.classify.internal.parts.topic.TopicClassifier;
 import org.parasift.classify.internal.parts.topic.TopicScorer;
@@ -24,8 +25,6 @@ import org.parasift.token.Tokenizer;
  * Estimates the probability that an article is about a topic, by logistic regression on its words and title. Models of format
  * version 4 add a second regression on pretrained vectors, which must agree before an article is dropped and which also covers
  * other languages. Immutable and thread-safe.
- *
- * @see Model#withTopicModel
  */
 public final class TopicModel {
     private static final String DEFAULT_NAME = "geopolitics";
@@ -155,8 +154,8 @@ public final class TopicModel {
     }
 
     /** Returns a copy that identifies languages as the model that contains it does. */
-    TopicModel with(LanguageIdModel learned) {
-        return new TopicModel(name, classifier, learned.detector()::identify);
+    TopicModel with(LearnedDetector learned) {
+        return new TopicModel(name, classifier, learned::identify);
     }
 
     TopicClassifier classifier() {

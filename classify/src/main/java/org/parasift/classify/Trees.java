@@ -126,7 +126,7 @@ public final class Trees {
         return ensemble.score(row);
     }
 
-    /** Returns whether another object is a view of the same ensemble, such as a second result of {@link Model#trees()}. */
+    /** Returns whether another object is a view of the same ensemble. */
     @Override
     @SuppressWarnings("exports") // callers do not need the nullness annotation
     public boolean equals(@Nullable Object other) {

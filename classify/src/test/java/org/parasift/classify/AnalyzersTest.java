@@ -9,8 +9,8 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 class AnalyzersTest {
     @Test
     void anAnalyzerIsReusedUntilItRunsOutOfMemory() {
-        Analyzers analyzers =
-                new Analyzers(ParagraphClassifier.builtIn().model().pipeline()::analyzer);
+        Analyzers analyzers = new Analyzers(
+                ModelImpl.of(ParagraphClassifier.builtIn().model()).pipeline()::analyzer);
         Analyzer first = analyzers.use(analyzer -> analyzer);
         Analyzer second = analyzers.use(analyzer -> analyzer);
         assertThat(second).isSameAs(first);

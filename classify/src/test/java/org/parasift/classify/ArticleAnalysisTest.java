@@ -19,9 +19,9 @@ class ArticleAnalysisTest {
             Weather in Lima
             """ + FOOTER;
 
-    private final Model model = ParagraphClassifier.builtIn()
+    private final ModelImpl model = ModelImpl.of(ParagraphClassifier.builtIn()
             .model()
-            .withTemplates(SiteTemplates.of(List.of(Template.of("", FOOTER, Action.DROP))));
+            .withTemplates(SiteTemplates.of(List.of(Template.of("", FOOTER, Action.DROP)))));
 
     private int requests;
 

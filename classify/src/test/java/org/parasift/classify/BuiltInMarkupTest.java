@@ -12,7 +12,7 @@ class BuiltInMarkupTest {
     @Test
     void aNewModelUsesTheCurrentMarkupModel() {
         Model model = ParagraphClassifier.builtIn().model().withBuiltInMarkup();
-        assertThat(MarkupModel.builtInFor(model.options())).isSameAs(MarkupModel.builtIn());
+        assertThat(MarkupModel.builtInFor(ModelImpl.of(model).options())).isSameAs(MarkupModel.builtIn());
     }
 
     @Test

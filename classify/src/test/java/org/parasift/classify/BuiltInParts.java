@@ -10,10 +10,10 @@ public final class BuiltInParts {
     private BuiltInParts() {}
 
     public static Segmenter segmenter() {
-        return MODEL.segmentModel().orElseThrow().segmenter();
+        return ModelImpl.of(MODEL).segmentModel().orElseThrow().segmenter();
     }
 
     public static LearnedDetector detector() {
-        return MODEL.languageIdModel().orElseThrow().detector();
+        return ModelImpl.of(MODEL).languageDetector().orElseThrow();
     }
 }

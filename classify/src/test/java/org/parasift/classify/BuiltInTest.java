@@ -33,7 +33,7 @@ class BuiltInTest {
     @Tag("model")
     void itIsSmallAndDecidesOnSpam() {
         Model model = ParagraphClassifier.builtIn().model();
-        assertThat(ModelFile.bytes(model)).hasSizeLessThan(MAX_BYTES);
+        assertThat(ModelSections.bytes(model)).hasSizeLessThan(MAX_BYTES);
         assertThat(model.labels()).containsExactly("on-topic", "spam");
         assertThat(model.policy().dropLabel()).isEqualTo("spam");
     }

@@ -63,9 +63,11 @@ class CalibrationTest {
     @Test
     void aModelRefusesTheCalibrationOfOtherLabels() {
         Calibration three = new Calibration.PerLabel(List.of(STEPS, STEPS, STEPS));
-        assertThat(Models.threeLabels().with(three).calibration()).isEqualTo(three);
-        assertThatThrownBy(() -> Models.articles().with(three)).hasMessageContaining("calibration is for 3 labels");
-        assertThatThrownBy(() -> Models.threeLabels().with(STEPS)).hasMessageContaining("calibration is for 2 labels");
+        assertThat(ModelImpl.of(Models.threeLabels()).with(three).calibration()).isEqualTo(three);
+        assertThatThrownBy(() -> ModelImpl.of(Models.articles()).with(three))
+                .hasMessageContaining("calibration is for 3 labels");
+        assertThatThrownBy(() -> ModelImpl.of(Models.threeLabels()).with(STEPS))
+                .hasMessageContaining("calibration is for 2 labels");
         assertThatThrownBy(() -> new Calibration.PerLabel(List.of(STEPS, STEPS)))
                 .hasMessageContaining("2 curves");
     }

@@ -36,7 +36,7 @@ class ChangedModelsTest {
 
     @Test
     void theBuiltInModelWithAnotherCalibration() {
-        assertReadBack(BUILT_IN.with(new Calibration.Platt(0.5, 0)));
+        assertReadBack(ModelImpl.of(BUILT_IN).with(new Calibration.Platt(0.5, 0)));
     }
 
     @ParameterizedTest
@@ -81,7 +81,9 @@ class ChangedModelsTest {
     private static Model changed(Model start, List<Change> changes) {
         Model model = start;
         for (Change change : changes) {
-            Model checked = model.selfChecks().isEmpty() ? model.withGolden(TEXTS) : model;
+            Model checked = ModelImpl.of(model).selfChecks().isEmpty()
+                    ? ModelImpl.of(model).withGolden(TEXTS)
+                    : model;
             try {
                 model = change.call().apply(checked);
             } catch (IllegalArgumentException notForThisKind) {
@@ -92,9 +94,9 @@ class ChangedModelsTest {
     }
 
     private static void assertReadBack(Model model) {
-        Model read = ModelFile.parse(ModelFile.bytes(model));
-        assertThat(read.selfChecks()).hasSameSizeAs(model.selfChecks());
-        assertThat(read.options()).isEqualTo(model.options());
+        ModelImpl read = ModelImpl.of(ModelSections.parse(ModelSections.bytes(model)));
+        assertThat(read.selfChecks()).hasSameSizeAs(ModelImpl.of(model).selfChecks());
+        assertThat(read.options()).isEqualTo(ModelImpl.of(model).options());
         assertThat(predictions(read)).isEqualTo(predictions(model));
     }
 
@@ -107,9 +109,9 @@ class ChangedModelsTest {
 
     private static List<Change> changes(Random random) {
         Model trees = StoredTrees.model();
-        Model donor = random.nextBoolean() ? trees : BUILT_IN;
+        ModelImpl donor = ModelImpl.of(random.nextBoolean() ? trees : BUILT_IN);
         double p = random.nextDouble();
-        long[] keys = {Models.articles().key(0)};
+        long[] keys = {ModelImpl.of(Models.articles()).key(0)};
         double[] weights = {random.nextGaussian()};
         Calibration calibration = random.nextBoolean()
                 ? new Calibration.Platt(0.5 + p, p)
@@ -121,9 +123,11 @@ class ChangedModelsTest {
         FixedRule rule = FixedRule.values()[random.nextInt(FixedRule.values().length)];
         return List.of(
                 new Change("anySubject", Model::anySubject),
-                new Change("compact", m -> m.compact(2)),
+                new Change("compact", m -> ModelImpl.of(m).compact(2)),
                 // Stored tree models can have a correction too.
-                new Change("fineTuned", m -> m.withCorrection(FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
+                new Change(
+                        "fineTuned",
+                        m -> ModelImpl.of(m).withCorrection(FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
                 new Change("keepOtherLanguages", Model::keepOtherLanguages),
                 new Change(
                         "withDropLabels",
@@ -136,22 +140,25 @@ class ChangedModelsTest {
                                         .boxed()
                                         .toList())),
                 new Change("keepUnrelated", Model::keepUnrelated),
-                new Change("with", m -> m.with(calibration)),
-                new Change("with", m -> m.with(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),
+                new Change("with", m -> ModelImpl.of(m).with(calibration)),
+                new Change(
+                        "with", m -> m.withPolicy(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),
                 new Change("withBuiltInMarkup", Model::withBuiltInMarkup),
                 new Change("withDropThreshold", m -> m.withDropThreshold(1 - p)),
-                new Change("withGolden", m -> m.withGolden(TEXTS)),
+                new Change("withGolden", m -> ModelImpl.of(m).withGolden(TEXTS)),
                 new Change(
                         "withLanguageIdModel",
-                        m -> m.withLanguageIdModel(donor.languageIdModel().orElseThrow())),
+                        m -> ModelImpl.of(m)
+                                .withLanguageIdModel(donor.languageIdModel().orElseThrow())),
                 new Change("withManifest", m -> m.withManifest(p < 0.5 ? Map.of("markup", "none") : donor.manifest())),
-                new Change("withNames", m -> m.withNames(Map.of(keys[0], "name"))),
+                new Change("withNames", m -> ModelImpl.of(m).withNames(Map.of(keys[0], "name"))),
                 new Change(
                         "withSegmentModel",
-                        m -> m.withSegmentModel(donor.segmentModel().orElseThrow())),
-                new Change("withSubjectThreshold", m -> m.withSubjectThreshold(p / 2)),
+                        m -> ModelImpl.of(m)
+                                .withSegmentModel(donor.segmentModel().orElseThrow())),
+                new Change("withSubjectThreshold", m -> ModelImpl.of(m).withSubjectThreshold(p / 2)),
                 new Change("withTemplates", m -> m.withTemplates(templates)),
-                new Change("withTopicModel", m -> m.withTopicModel(topic)),
-                new Change("without", m -> m.without(rule)));
+                new Change("withTopicModel", m -> ModelImpl.of(m).withTopicModel(topic)),
+                new Change("without", m -> ModelImpl.of(m).without(rule)));
     }
 }

@@ -25,11 +25,11 @@ class CloseLanguagesTest {
 
     /** Returns a saved and loaded model whose log-odds are its margins. */
     private static Model model(Map<String, Double> margins) {
-        Model builtIn = ParagraphClassifier.builtIn().model();
+        ModelImpl builtIn = ModelImpl.of(ParagraphClassifier.builtIn().model());
         VectorTable table = VectorTable.of(List.of("embargo"), List.of(new float[] {1}));
         SubwordWeights weights = SubwordWeights.of(table, new float[] {1}, new float[] {1});
         TopicModel topic = builtIn.topicModel().orElseThrow().withSubwords(weights, "en", margins);
-        return ModelFile.parse(ModelFile.bytes(builtIn.withTopicModel(topic)));
+        return ModelSections.parse(ModelSections.bytes(builtIn.withTopicModel(topic)));
     }
 
     private static Topic topic(Model model, String text) {
@@ -45,13 +45,14 @@ class CloseLanguagesTest {
         Article article = ParagraphSplitter.split("", text);
         assertThat(ParagraphClassifier.of(model).identifyLanguage(text)).isEqualTo("und");
         assertThat(topic(model, text).status()).isEqualTo(Topic.Status.OFF_TOPIC);
-        assertThat(model.topicModel().orElseThrow().classify(article, "")).isEqualTo(topic(model, text));
+        assertThat(ModelImpl.of(model).topicModel().orElseThrow().classify(article, ""))
+                .isEqualTo(topic(model, text));
     }
 
     @Test
     void fineTuningAndSavingKeepTheGroups() {
-        Model tuned = model(GROUPS).fineTuned(FineTuning.of(1, 0.1, new long[0], new double[0], false));
-        Model read = ModelFile.parse(ModelFile.bytes(tuned));
+        Model tuned = ModelImpl.of(model(GROUPS)).fineTuned(FineTuning.of(1, 0.1, new long[0], new double[0], false));
+        Model read = ModelSections.parse(ModelSections.bytes(tuned));
         assertThat(topic(read, INDONESIAN_OR_MALAY)).isEqualTo(topic(model(GROUPS), INDONESIAN_OR_MALAY));
     }
 
@@ -65,7 +66,7 @@ class CloseLanguagesTest {
     void aGroupAddsNoOtherLanguage() {
         Model model = model(GROUPS);
         assertThat(topic(model, SLOVENE)).isEqualTo(Topic.NOT_CHECKED);
-        assertThat(model.topicModel().orElseThrow().languages()).containsExactly("en");
+        assertThat(ModelImpl.of(model).topicModel().orElseThrow().languages()).containsExactly("en");
     }
 
     @ParameterizedTest

@@ -17,8 +17,8 @@ final class ContextRows {
     private final Page page = new Page();
 
     ContextRows(Model model) {
-        TreeScorer own = (TreeScorer) model.scorer();
-        this.pipeline = model.pipeline();
+        TreeScorer own = (TreeScorer) ModelImpl.of(model).scorer();
+        this.pipeline = ModelImpl.of(model).pipeline();
         // Without a second stage, the scorer computes every column.
         this.scorer = new TreeScorer(own.trees(), own.smoothing(), Optional.empty()).worker(pipeline.extractor(), page);
     }

@@ -27,7 +27,7 @@ class DamagedModelFileTest {
     /** Ensures that the tests below damage every section and every variant of it. */
     @Test
     void theModelsHaveEverySection() {
-        Set<String> tags = models().flatMap(model -> sectionTags(ModelFile.bytes(model)).stream())
+        Set<String> tags = models().flatMap(model -> sectionTags(ModelSections.bytes(model)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(tags)
                 .containsExactly(
@@ -38,10 +38,10 @@ class DamagedModelFileTest {
     @ParameterizedTest
     @MethodSource("models")
     void truncatedAtEveryByte(Model model) {
-        byte[] bytes = ModelFile.bytes(model);
+        byte[] bytes = ModelSections.bytes(model);
         for (int size = 0; size < bytes.length; size++) {
             byte[] part = Arrays.copyOf(bytes, size);
-            assertThatThrownBy(() -> ModelFile.parse(part)).isInstanceOf(ModelFormatException.class);
+            assertThatThrownBy(() -> ModelSections.parse(part)).isInstanceOf(ModelFormatException.class);
         }
     }
 
@@ -49,12 +49,12 @@ class DamagedModelFileTest {
     @ParameterizedTest
     @MethodSource("models")
     void everyByteFlipped(Model model) {
-        byte[] bytes = ModelFile.bytes(model);
+        byte[] bytes = ModelSections.bytes(model);
         for (int i = 0; i < bytes.length; i++) {
             for (int flip : new int[] {1, 0x80, 0xFF}) {
                 byte[] other = bytes.clone();
                 other[i] ^= (byte) flip;
-                assertThatThrownBy(() -> ModelFile.parse(other)).isInstanceOf(ModelFormatException.class);
+                assertThatThrownBy(() -> ModelSections.parse(other)).isInstanceOf(ModelFormatException.class);
             }
         }
     }
@@ -64,7 +64,7 @@ class DamagedModelFileTest {
     @ParameterizedTest
     @MethodSource("models")
     void flippedBytesWithAValidChecksumAreRejectedOrUseLittleMemory(Model model) throws Exception {
-        byte[] bytes = ModelFile.bytes(model);
+        byte[] bytes = ModelSections.bytes(model);
         for (int i = 12; i < bytes.length - 4; i++) {
             for (int flip : new int[] {1, 0x7F, 0x80, 0xFF}) {
                 byte[] other = bytes.clone();
@@ -80,7 +80,7 @@ class DamagedModelFileTest {
     @ParameterizedTest
     @MethodSource("models")
     void wrongSizesAreRejectedOrUseLittleMemory(Model model) throws Exception {
-        byte[] bytes = ModelFile.bytes(model);
+        byte[] bytes = ModelSections.bytes(model);
         for (int i = 12; i + 4 <= bytes.length - 4; i++) {
             for (int size : new int[] {Integer.MAX_VALUE, 1 << 30, 1 << 20, -1}) {
                 assertRefusedOrReadInLittleMemory(put(bytes, i, size), i);
@@ -94,7 +94,7 @@ class DamagedModelFileTest {
     @Tag("slow")
     @Tag("ci")
     void everySectionCutShort(Model model) throws Exception {
-        byte[] bytes = ModelFile.bytes(model);
+        byte[] bytes = ModelSections.bytes(model);
         for (int at = 12; at < bytes.length - 4; ) {
             int size = ByteBuffer.wrap(bytes).getInt(at + 4);
             String tag = new String(bytes, at, 4, StandardCharsets.ISO_8859_1);
@@ -107,7 +107,7 @@ class DamagedModelFileTest {
                 if (tag.equals("RECP")) { // a truncated recipe may still be valid
                     assertRefusedOrReadInLittleMemory(other, at);
                 } else {
-                    assertThatThrownBy(() -> ModelFile.parse(other))
+                    assertThatThrownBy(() -> ModelSections.parse(other))
                             .as("section %s of %d bytes cut to %d", tag, size, left)
                             .isInstanceOf(ModelFormatException.class);
                 }
@@ -120,7 +120,7 @@ class DamagedModelFileTest {
         // A tokenizer with other tailorings allocates about 4 MB, regardless of the file.
         long allocated = Allocation.bytesOf(() -> {
             try {
-                ModelFile.parse(bytes);
+                ModelSections.parse(bytes);
             } catch (ModelFormatException expected) {
                 assertThat(expected).hasMessageNotContaining("null");
             }
@@ -130,7 +130,7 @@ class DamagedModelFileTest {
 
     @Test
     void wrongSizesAreRejected() {
-        byte[] bytes = ModelFile.bytes(Models.threeLabels());
+        byte[] bytes = ModelSections.bytes(Models.threeLabels());
         int weights = find(bytes, "LINR");
         int rows = weights + 8 + 1 + 4 + 3 * 8 + 1;
         assertRefused(put(bytes, rows, Integer.MAX_VALUE), "features: 2147483647 of 8 bytes each, but only");
@@ -142,7 +142,7 @@ class DamagedModelFileTest {
 
     @Test
     void unknownVersionsAndContentsAreRejected() {
-        byte[] bytes = ModelFile.bytes(Models.threeLabels());
+        byte[] bytes = ModelSections.bytes(Models.threeLabels());
         assertRefused(put(bytes, 8, 11), "format version 11 (this program reads versions 1 to 10)");
         assertRefused(replace(bytes, "MANI", "XYZW"), "section 'XYZW' is unknown to this version");
         assertRefused(replace(bytes, "recipe 1", "recipe 2"), "recipe line 1: 'recipe 2' (expected 'recipe 1')");
@@ -152,10 +152,10 @@ class DamagedModelFileTest {
 
     @Test
     void smoothingOfNoScoreIsRefused() {
-        byte[] trees = ModelFile.bytes(Models.smoothed());
+        byte[] trees = ModelSections.bytes(Models.smoothed());
         int runs = find(trees, "RUNS");
         assertRefused(put(trees, runs + 8, 2), "of 2 scores");
-        byte[] linear = ModelFile.bytes(Models.articles());
+        byte[] linear = ModelSections.bytes(Models.articles());
         int at = find(linear, "CALI");
         byte[] both = new byte[linear.length + 20];
         System.arraycopy(linear, 0, both, 0, at);
@@ -168,7 +168,7 @@ class DamagedModelFileTest {
     /** If a column has been renamed, the trees could read the wrong values. */
     @Test
     void treesOverColumnsOfAnotherVersion() {
-        byte[] bytes = ModelFile.bytes(Models.trees());
+        byte[] bytes = ModelSections.bytes(Models.trees());
         int column = find(bytes, "text:furniture-after");
         bytes[column + "text:furniture-".length()] = 'o';
         seal(bytes);
@@ -177,7 +177,7 @@ class DamagedModelFileTest {
 
     @Test
     void aScoreMismatchIsRejected() {
-        byte[] bytes = ModelFile.bytes(Models.articles().withGolden(List.of("read more")));
+        byte[] bytes = ModelSections.bytes(ModelImpl.of(Models.articles()).withGolden(List.of("read more")));
         byte[] other = bytes.clone();
         ByteBuffer.wrap(other).putDouble(bytes.length - 4 - 8, 0.123);
         seal(other);
@@ -185,7 +185,7 @@ class DamagedModelFileTest {
     }
 
     private static void assertRefused(byte[] bytes, String message) {
-        assertThatThrownBy(() -> ModelFile.parse(bytes))
+        assertThatThrownBy(() -> ModelSections.parse(bytes))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessageContaining(message);
     }

@@ -74,7 +74,7 @@ class DecisionReasonsTest {
     void treeModels() {
         check(StoredTrees.model(), this::newsCleaner);
         for (String release : List.of("af170ad8", "ec7b20c3")) { // 0.2.0 and 0.4.0
-            check(ModelFile.parse(StoredTrees.builtInModelAt(release)), this::newsCleaner);
+            check(ModelSections.parse(StoredTrees.builtInModelAt(release)), this::newsCleaner);
         }
         assertThat(seen).contains(SHORT_TEXT, "unknown language", "segments have their own drop threshold");
     }
@@ -97,7 +97,7 @@ class DecisionReasonsTest {
         long[] keys = {1};
         TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.9);
         ParagraphClassifier classifier = ParagraphClassifier.of(
-                        random.nextInt(4) == 0 ? model.withTopicModel(undecided) : model)
+                        random.nextInt(4) == 0 ? ModelImpl.of(model).withTopicModel(undecided) : model)
                 .withMarkup(MarkupModel::builtIn);
         return ArticleCleaner.of(withTemplates(random.nextInt(3) == 0 ? classifier.anyTopic() : classifier));
     }

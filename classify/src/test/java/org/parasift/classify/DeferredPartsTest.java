@@ -23,7 +23,7 @@ class DeferredPartsTest {
     private static final byte[] FILE = BuiltIn.read("news.psm", InputStream::readAllBytes);
 
     /** Reading it in this way validates every section of the built-in model and runs its self-checks. */
-    private static final Model VALIDATED = ModelFile.parse(FILE);
+    private static final Model VALIDATED = ModelSections.parse(FILE);
 
     private static final String ENGLISH = """
             Peru and Ecuador reopen their border after a dispute over fuel
@@ -43,9 +43,9 @@ class DeferredPartsTest {
 
     @Test
     void theDeferredPartsAreThoseOfTheValidatedModel() {
-        assertThat(VALIDATED.selfChecks()).isNotEmpty();
-        assertThat(ModelFile.bytes(ModelSections.readTrusted(BuiltIn.newsModel())))
-                .isEqualTo(ModelFile.bytes(VALIDATED));
+        assertThat(ModelImpl.of(VALIDATED).selfChecks()).isNotEmpty();
+        assertThat(ModelSections.bytes(ModelSections.readTrusted(BuiltIn.newsModel())))
+                .isEqualTo(ModelSections.bytes(VALIDATED));
     }
 
     @Test
@@ -69,7 +69,7 @@ class DeferredPartsTest {
         Model model = ModelSections.readTrusted(ModelContainer.open(withDamagedOtherLanguages()));
         ParagraphClassifier classifier = ParagraphClassifier.of(model.anySubject());
 
-        assertThat(model.cleansOtherLanguages()).isTrue();
+        assertThat(ModelImpl.of(model).cleansOtherLanguages()).isTrue();
         assertThat(segments(classifier, ENGLISH)).hasSize(4);
         assertThatThrownBy(() -> segments(classifier, GERMAN)).isInstanceOf(ModelFormatException.class);
     }
@@ -77,7 +77,7 @@ class DeferredPartsTest {
     @Test
     void aFileWithADamagedOptionalPartIsRefusedWhenItIsRead() {
         byte[] damaged = withDamagedOtherLanguages();
-        assertThatThrownBy(() -> ModelFile.parse(damaged))
+        assertThatThrownBy(() -> ModelSections.parse(damaged))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessage("section 'XRK1' is unknown to this version");
     }

@@ -23,7 +23,8 @@ class DropThresholdTest {
     @ValueSource(doubles = {0.001, 0.1, 0.5, 0.99})
     void aFineTunedModelDropsFromTheThresholdToo(double threshold) {
         FineTuning tuning = FineTuning.of(1, 0.1, new long[0], new double[0], false);
-        assertDropsFrom(threshold, ParagraphClassifier.builtIn().model().fineTuned(tuning));
+        assertDropsFrom(
+                threshold, ModelImpl.of(ParagraphClassifier.builtIn().model()).fineTuned(tuning));
     }
 
     private static void assertDropsFrom(double threshold, Model model) {

@@ -20,8 +20,8 @@ class EntitiesTest {
 
     private static UnitLayout read(String text, boolean decodes) {
         Model model = ParagraphClassifier.builtIn().model();
-        var english = model.languageIdModel().orElseThrow().detector().englishCheck();
-        return new UnitReader(model.segmentModel().orElseThrow().segmenter(), english, true, decodes)
+        var english = ModelImpl.of(model).languageDetector().orElseThrow().englishCheck();
+        return new UnitReader(ModelImpl.of(model).segmentModel().orElseThrow().segmenter(), english, true, decodes)
                 .read(ParagraphSplitter.split("a", text), true);
     }
 

@@ -14,7 +14,8 @@ import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
 
 class FineTuningTest {
-    private static final Model BASE = ParagraphClassifier.builtIn().model().anySubject();
+    private static final ModelImpl BASE =
+            ModelImpl.of(ParagraphClassifier.builtIn().model().anySubject());
     private static final Article ARTICLE = Article.of(
             "a",
             List.of(
@@ -73,7 +74,7 @@ class FineTuningTest {
     void twoCorrectionsMergeIntoOne() {
         double[] first = scores(BASE.fineTuned(random(1, 0.8)));
         double[] secondAlone = scores(BASE.fineTuned(random(2, 0)));
-        Model both = BASE.fineTuned(random(1, 0.8)).fineTuned(random(2, 0.5));
+        ModelImpl both = BASE.fineTuned(random(1, 0.8)).fineTuned(random(2, 0.5));
         double[] merged = scores(both);
         for (int p = 0; p < first.length; p++) {
             assertThat(merged[p]).isCloseTo(0.5 * first[p] + secondAlone[p], within(1e-5));
@@ -84,7 +85,7 @@ class FineTuningTest {
     @Test
     void theTopicIsReadFromTheSameTextAsBefore() {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        Model keepingAll = builtIn.fineTuned(FineTuning.of(1, -30, new long[0], new double[0], false));
+        Model keepingAll = ModelImpl.of(builtIn).fineTuned(FineTuning.of(1, -30, new long[0], new double[0], false));
         Article article = Article.of(
                 "a",
                 List.of(
@@ -98,23 +99,23 @@ class FineTuningTest {
 
     @Test
     void survivesFilesCopiesAndCompaction() {
-        Model tuned = BASE.fineTuned(random(1, 0.8)).withGolden(List.of("Sign up for our newsletter"));
-        byte[] bytes = ModelFile.bytes(tuned);
+        ModelImpl tuned = BASE.fineTuned(random(1, 0.8)).withGolden(List.of("Sign up for our newsletter"));
+        byte[] bytes = ModelSections.bytes(tuned);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(10);
-        assertThat(scores(ModelFile.parse(bytes))).isEqualTo(scores(tuned));
-        assertThat(scores(tuned.with(tuned.knowledge()).with(DecisionPolicy.STANDARD)))
+        assertThat(scores(ModelSections.parse(bytes))).isEqualTo(scores(tuned));
+        assertThat(scores(tuned.with(tuned.knowledge()).withPolicy(DecisionPolicy.STANDARD)))
                 .isEqualTo(scores(tuned));
 
         assertThat(tuned.compact(20).size()).isEqualTo(20);
-        Model compact = ModelFile.parse(ModelFile.bytes(tuned.compact(100_000)));
+        Model compact = ModelSections.parse(ModelSections.bytes(tuned.compact(100_000)));
         assertThat(scores(compact)).containsExactly(scores(tuned), within(0.05));
-        assertThat(scores(compact.fineTuned(random(2, 1))))
+        assertThat(scores(ModelImpl.of(compact).fineTuned(random(2, 1))))
                 .containsExactly(scores(tuned.fineTuned(random(2, 1))), within(0.1));
     }
 
     @Test
     void linearModelsAreRefused() {
-        Model linear = Model.linear(
+        ModelImpl linear = ModelImpl.linear(
                 FeatureRecipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
         assertThatThrownBy(() -> linear.fineTuned(random(1, 1))).hasMessageContaining("requires trees or a network");
     }

@@ -49,9 +49,11 @@ final class HandSetPass {
         for (Output kind : kinds) {
             layers.output().bias()[kind.ordinal()] = 1;
         }
-        Model constant = new NetworkRows(builtIn, vectors)
-                .model(new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE), FeatureRecipe.articles())
-                .with(new DecisionPolicy("spam", 0.2, 0.8))
+        Model constant = ModelImpl.of(new NetworkRows(builtIn, vectors)
+                        .model(
+                                new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE),
+                                FeatureRecipe.articles()))
+                .withPolicy(new DecisionPolicy("spam", 0.2, 0.8))
                 .withSubjectThreshold(1e-9);
 
         float[][] weights = new float[Content.COUNT][vectors.weights().size()];

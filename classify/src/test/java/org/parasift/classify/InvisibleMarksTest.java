@@ -60,7 +60,7 @@ class InvisibleMarksTest {
         Model model = Models.trees();
         String marked = marked(new SplittableRandom(SEED), 0);
         Article article = ParagraphSplitter.split("a", marked);
-        FeatureExtractor extractor = model.recipe().compile(model.knowledge());
+        FeatureExtractor extractor = model.recipe().compile(ModelImpl.of(model).knowledge());
         TokenizedArticle tokenized = TokenizedArticle.of(article, extractor.tokenizer());
         for (int p = 0; p < article.paragraphs().size(); p++) {
             FeatureVector vector = new FeatureVector();

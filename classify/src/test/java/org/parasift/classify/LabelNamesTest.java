@@ -18,7 +18,8 @@ import org.parasift.text.ParagraphSplitter;
 
 /** Other names change what a model calls its labels, and nothing else. */
 class LabelNamesTest {
-    private static final Model STANDARD = ParagraphClassifier.builtIn().model();
+    private static final ModelImpl STANDARD =
+            ModelImpl.of(ParagraphClassifier.builtIn().model());
     private static final LabelNames REVERSED = new LabelNames("keep", "drop");
 
     private static final Article ARTICLE = ParagraphSplitter.split("a", """
@@ -68,9 +69,9 @@ class LabelNamesTest {
 
     @Test
     void settingsUseTheNames() {
-        Model model = STANDARD.withLabelNames(REVERSED)
+        ModelImpl model = STANDARD.withLabelNames(REVERSED)
                 .withLabelThresholds(List.of(0.3, 0.7))
-                .with(new DecisionPolicy("drop", 0.4, 0.6))
+                .withPolicy(new DecisionPolicy("drop", 0.4, 0.6))
                 .withDropThreshold(0.9);
         Model standard = model.withLabelNames(LabelNames.STANDARD);
 
@@ -82,14 +83,16 @@ class LabelNamesTest {
 
     @Test
     void aFileKeepsTheNamesInFormatTen() throws IOException {
-        Model linear = linear("on-topic", "spam");
+        ModelImpl linear = ModelImpl.of(linear("on-topic", "spam"));
         byte[] file = bytes(linear.withLabelNames(REVERSED).withGolden(List.of("a text")));
         Model read = ModelFile.read(new ByteArrayInputStream(file));
 
         assertThat(ByteBuffer.wrap(file).getInt(8)).isEqualTo(10);
         assertThat(ByteBuffer.wrap(bytes(linear)).getInt(8)).isEqualTo(1);
         assertThat(read.labels()).containsExactly("drop", "keep");
-        assertThat(read.weight(0, 0)).isEqualTo(linear.weight(0, 1)).isPositive();
+        assertThat(ModelImpl.of(read).weight(0, 0))
+                .isEqualTo(linear.weight(0, 1))
+                .isPositive();
         assertThat(read.withDropLabels(List.of("keep")).dropLabels()).containsExactly("keep");
         assertThat(bytes(read)).isEqualTo(file);
     }
@@ -97,12 +100,12 @@ class LabelNamesTest {
     @Test
     void onlyTheStandardLabelsHaveOtherNames() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> linear("ham", "spam").withLabelNames(REVERSED))
+                .isThrownBy(() -> ModelImpl.of(linear("ham", "spam")).withLabelNames(REVERSED))
                 .withMessageContaining("[ham, spam]");
     }
 
     private static Model linear(String... labels) {
-        return Model.linear(
+        return ModelImpl.linear(
                 FeatureRecipe.texts(), List.of(labels), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 2
                 });
     }

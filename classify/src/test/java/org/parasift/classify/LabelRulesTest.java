@@ -24,7 +24,7 @@ class LabelRulesTest {
         page.open(TEXT, extractor.tokenizer());
         FeatureVector features = new FeatureVector();
         extractor.extract(page, 0, features);
-        return Model.linear(
+        return ModelImpl.linear(
                 recipe,
                 List.of("advert", "gossip", "news"),
                 Link.SOFTMAX,
@@ -34,7 +34,8 @@ class LabelRulesTest {
     }
 
     private static Verdict afterStoring(Model model) {
-        return ParagraphClassifier.of(ModelFile.parse(ModelFile.bytes(model))).classifyText(TEXT);
+        return ParagraphClassifier.of(ModelSections.parse(ModelSections.bytes(model)))
+                .classifyText(TEXT);
     }
 
     @Test

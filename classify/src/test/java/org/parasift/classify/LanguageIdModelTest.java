@@ -71,7 +71,7 @@ class LanguageIdModelTest {
         Article article = ParagraphSplitter.split("a", HINDI + NOTICE);
         int notice = article.paragraphs().size() - 1;
         Model trees = StoredTrees.model().anySubject();
-        ParagraphClassifier without = ParagraphClassifier.of(trees.without(FixedRule.ENGLISH_PARAGRAPH));
+        ParagraphClassifier without = ParagraphClassifier.of(ModelImpl.of(trees).without(FixedRule.ENGLISH_PARAGRAPH));
         assertThat(ParagraphClassifier.of(trees).classify(article).get(notice).basis())
                 .isNotEqualTo(Basis.LANGUAGE_NEUTRAL);
         assertThat(without.classify(article).get(notice).basis()).isEqualTo(Basis.LANGUAGE_NEUTRAL);
@@ -81,7 +81,10 @@ class LanguageIdModelTest {
     void theTopicModelUsesTheIdentifierOfItsModel() {
         Article article = ParagraphSplitter.split("a", HINDI);
         assertThat(classifier.topic(article))
-                .contains(classifier.model().topicModel().orElseThrow().classify(article, ""));
+                .contains(ModelImpl.of(classifier.model())
+                        .topicModel()
+                        .orElseThrow()
+                        .classify(article, ""));
     }
 
     @Test

@@ -62,12 +62,17 @@ class MixedLanguagesTest {
     }
 
     private static Model withRules(Model model) {
-        Model paragraphs = Model.trees(
-                model.recipe(), model.labels(), model.link(), model.trees().orElseThrow(), model.knowledge());
-        return TreeParts.withSecondStage(paragraphs, model.secondTrees().orElseThrow())
-                .withOtherLanguages(model.otherLanguages().orElseThrow())
-                .with(model.calibration())
-                .with(model.policy());
+        Model paragraphs = ModelImpl.trees(
+                model.recipe(),
+                model.labels(),
+                ModelImpl.of(model).link(),
+                ModelImpl.of(model).trees().orElseThrow(),
+                ModelImpl.of(model).knowledge());
+        return ModelImpl.of(TreeParts.withSecondStage(
+                        paragraphs, ModelImpl.of(model).secondTrees().orElseThrow()))
+                .withOtherLanguages(ModelImpl.of(model).otherLanguages().orElseThrow())
+                .with(ModelImpl.of(model).calibration())
+                .withPolicy(model.policy());
     }
 
     private static String garble(String text, String charset) {

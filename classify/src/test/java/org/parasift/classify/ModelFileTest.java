@@ -46,7 +46,7 @@ class ModelFileTest {
         for (int i = 0; i < keys.length; i++) {
             weights[2 * i + 1] = i % 7 == 0 ? 3 : 0.01 * (i % 3);
         }
-        Model many = Model.linear(
+        ModelImpl many = ModelImpl.linear(
                 FeatureRecipe.texts().with(Weighting.TFIDF),
                 List.of("a", "b"),
                 Link.SOFTMAX,
@@ -55,8 +55,8 @@ class ModelFileTest {
                 weights,
                 Knowledge.NONE.with(Idf.learned(keys, articles, 9_000)));
         for (int most : new int[] {1, 8, 500, 3_000}) {
-            byte[] bytes = ModelFile.bytes(many.compact(most));
-            assertThat(ModelFile.bytes(ModelFile.parse(bytes)))
+            byte[] bytes = ModelSections.bytes(many.compact(most));
+            assertThat(ModelSections.bytes(ModelSections.parse(bytes)))
                     .as("of %s", most)
                     .isEqualTo(bytes);
         }
@@ -65,9 +65,9 @@ class ModelFileTest {
     @ParameterizedTest
     @MethodSource("models")
     void modelsRoundTrip(Model model) {
-        byte[] bytes = ModelFile.bytes(model);
-        Model read = ModelFile.parse(bytes);
-        assertThat(ModelFile.bytes(read)).isEqualTo(bytes);
+        byte[] bytes = ModelSections.bytes(model);
+        ModelImpl read = ModelImpl.of(ModelSections.parse(bytes));
+        assertThat(ModelSections.bytes(read)).isEqualTo(bytes);
         for (String text : List.of("troops leave iraq read more", "")) {
             assertThat(ParagraphClassifier.of(read)
                             .classifyText(text)
@@ -80,8 +80,8 @@ class ModelFileTest {
         }
         assertThat(read.manifest()).isEqualTo(model.manifest());
         assertThat(read.policy()).isEqualTo(model.policy());
-        assertThat(read.calibration()).isEqualTo(model.calibration());
-        assertThat(read.names()).isEqualTo(model.names());
+        assertThat(read.calibration()).isEqualTo(ModelImpl.of(model).calibration());
+        assertThat(read.names()).isEqualTo(ModelImpl.of(model).names());
     }
 
     /** Smoothing by neighbours is observable only in articles. */
@@ -91,8 +91,8 @@ class ModelFileTest {
         Article article =
                 Article.of("a", List.of("Read more.", "Troops leave", "Read more. Read more.", "read", "Iraq"));
         List<Verdict> plain = ParagraphClassifier.of(Models.either()).classify(article);
-        List<Verdict> written =
-                ParagraphClassifier.of(ModelFile.parse(ModelFile.bytes(model))).classify(article);
+        List<Verdict> written = ParagraphClassifier.of(ModelSections.parse(ModelSections.bytes(model)))
+                .classify(article);
         assertThat(written)
                 .extracting(Verdict::probability)
                 .isEqualTo(ParagraphClassifier.of(model).classify(article).stream()
@@ -103,8 +103,8 @@ class ModelFileTest {
 
     @Test
     void aCompactModelKeepsTheHighestWeightedFeaturesInEightBits() {
-        Model model = Models.threeLabels();
-        Model compact = model.compact(5);
+        ModelImpl model = ModelImpl.of(Models.threeLabels());
+        ModelImpl compact = model.compact(5);
         assertThat(compact.size()).isEqualTo(5);
         double largest = 0;
         for (int row = 0; row < model.size(); row++) {
@@ -187,8 +187,9 @@ class ModelFileTest {
     /** Other models keep the older version, so that older releases can read them. */
     @Test
     void onlySecondStageModelsHaveTheNewVersion() {
-        assertThat(ByteBuffer.wrap(ModelFile.bytes(Models.withTopicScore())).getInt(8))
+        assertThat(ByteBuffer.wrap(ModelSections.bytes(Models.withTopicScore())).getInt(8))
                 .isEqualTo(1);
-        assertThat(ByteBuffer.wrap(ModelFile.bytes(Models.again())).getInt(8)).isEqualTo(2);
+        assertThat(ByteBuffer.wrap(ModelSections.bytes(Models.again())).getInt(8))
+                .isEqualTo(2);
     }
 }

@@ -123,7 +123,7 @@ class ModelFormatPageTest {
         }
         double score = Double.parseDouble(rows.get(features + 1).get(3));
         assertThat(sum).isEqualTo(score);
-        Model model = Model.linear(
+        Model model = ModelImpl.linear(
                 recipe("words orders=1,2"),
                 List.of("on-topic", "spam"),
                 Link.SOFTMAX,

@@ -10,14 +10,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ModelOptionsTest {
-    private final Model model = Models.articles()
-            .with(new DecisionPolicy("spam", 0.25, 0.75))
+    private final ModelImpl model = ModelImpl.of(Models.articles()
+            .withPolicy(new DecisionPolicy("spam", 0.25, 0.75))
             .withBuiltInMarkup()
-            .withDropThreshold(0.5);
+            .withDropThreshold(0.5));
 
     @Test
     void aNewManifestKeepsTheOptionsThatItDoesNotMention() {
-        Model changed = model.withManifest(Map.of("seed", "1"));
+        ModelImpl changed = model.withManifest(Map.of("seed", "1"));
         assertThat(changed.usesMarkup()).isTrue();
         assertThat(changed.options()).isEqualTo(model.options());
         assertThat(changed.manifest())
@@ -30,7 +30,7 @@ class ModelOptionsTest {
 
     @Test
     void aNewManifestSetsTheOptionsThatItMentions() {
-        Model changed = model.withManifest(Map.of("markup", "none", "topicFilter.dropThreshold", "0.60"));
+        ModelImpl changed = model.withManifest(Map.of("markup", "none", "topicFilter.dropThreshold", "0.60"));
         assertThat(changed.usesMarkup()).isFalse();
         assertThat(changed.options().topicPolicy(changed.policy()).drop()).isEqualTo(0.6);
         assertThat(changed.manifest()).contains(entry("markup", "none"), entry("topicFilter.dropThreshold", "0.60"));
@@ -41,13 +41,13 @@ class ModelOptionsTest {
 
     @Test
     void theTopicFilterKeepsItsFirstThreshold() {
-        Model moved = model.withDropThreshold(0.3);
+        ModelImpl moved = model.withDropThreshold(0.3);
         assertThat(moved.options().topicPolicy(moved.policy()).drop()).isEqualTo(0.75);
     }
 
     @Test
     void aModelFileStoresTheOptions() throws IOException {
-        Model read = ModelFile.read(new ByteArrayInputStream(ModelFile.bytes(model)));
-        assertThat(read.options()).isEqualTo(model.options()).isNotEqualTo(ModelOptions.NONE);
+        Model read = ModelFile.read(new ByteArrayInputStream(ModelSections.bytes(model)));
+        assertThat(ModelImpl.of(read).options()).isEqualTo(model.options()).isNotEqualTo(ModelOptions.NONE);
     }
 }

@@ -10,7 +10,7 @@ import org.parasift.features.internal.recipe.FeatureRecipe;
 class ModelTest {
     @Test
     void featuresOfALinearModelHaveKeysAndWeights() {
-        Model model = Models.with(FeatureRecipe.articles(), Map.of("word:read more", 5.0));
+        ModelImpl model = ModelImpl.of(Models.with(FeatureRecipe.articles(), Map.of("word:read more", 5.0)));
         assertThat(model.size()).isEqualTo(1);
         assertThat(model.key(0)).isNotZero();
         assertThat(model.weight(0, 1)).isEqualTo(5);
@@ -21,7 +21,7 @@ class ModelTest {
 
     @Test
     void aModelOfTreesHasNoWeightedFeatures() {
-        Model model = Models.trees();
+        ModelImpl model = ModelImpl.of(Models.trees());
         assertThat(model.size()).isZero();
         assertThatThrownBy(() -> model.key(0)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> model.weight(0, 0)).isInstanceOf(IndexOutOfBoundsException.class);

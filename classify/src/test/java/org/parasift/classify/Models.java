@@ -24,22 +24,22 @@ final class Models {
 
     /** Returns one model of every kind, which together use every file section. */
     static Stream<Model> ofAllKinds() {
-        Model articles = articles()
+        Model articles = ModelImpl.of(articles())
                 .with(new Calibration.Platt(1.25, -0.5))
-                .with(new DecisionPolicy("spam", 0.25, 0.75))
+                .withPolicy(new DecisionPolicy("spam", 0.25, 0.75))
                 .withManifest(Map.of("seed", "1", "data", "äöü"))
-                .withNames(Map.of(articles().key(0), "word:read more"))
+                .withNames(Map.of(ModelImpl.of(articles()).key(0), "word:read more"))
                 .withGolden(List.of("Troops leave Iraq", "", "read more\nread more"));
-        Model isotonic = articles()
+        Model isotonic = ModelImpl.of(articles())
                 .with(new Calibration.Isotonic(List.of(0.1, 0.5, 0.9), List.of(0.0, 0.25, 1.0)))
                 .withGolden(List.of("read more"));
         Calibration perLabel = new Calibration.PerLabel(List.of(
                 new Calibration.Platt(1.5, 0.25),
                 Calibration.NONE,
                 new Calibration.Isotonic(List.of(0.25, 0.5), List.of(0.125, 1.0))));
-        Model three = threeLabels().with(perLabel).withGolden(List.of("troops"));
-        long key = threeLabels().key(0);
-        Model idf = Model.linear(
+        ModelImpl three = ModelImpl.of(threeLabels()).with(perLabel).withGolden(List.of("troops"));
+        long key = ModelImpl.of(threeLabels()).key(0);
+        ModelImpl idf = ModelImpl.linear(
                 FeatureRecipe.texts().with(Weighting.TFIDF),
                 List.of("a", "b"),
                 Link.ONE_VS_REST,
@@ -52,12 +52,12 @@ final class Models {
                 isotonic,
                 three,
                 idf,
-                knowing().withGolden(List.of("read more")),
-                trees().withGolden(List.of("read more")),
+                ModelImpl.of(knowing()).withGolden(List.of("read more")),
+                ModelImpl.of(trees()).withGolden(List.of("read more")),
                 again(),
                 bothAgain(),
-                either().withGolden(List.of("read more")),
-                smoothed().withGolden(List.of("read more")),
+                ModelImpl.of(either()).withGolden(List.of("read more")),
+                ModelImpl.of(smoothed()).withGolden(List.of("read more")),
                 three.compact(5),
                 idf.compact(9));
     }
@@ -78,7 +78,7 @@ final class Models {
             weights[2 * i + 1] = entry.getValue();
             i++;
         }
-        return Model.linear(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, new double[] {0, -1}, key, weights);
+        return ModelImpl.linear(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, new double[] {0, -1}, key, weights);
     }
 
     /** Three labels over texts, random weights. */
@@ -89,12 +89,13 @@ final class Models {
                 .mapToLong(Long::longValue)
                 .toArray();
         double[] weights = random.doubles(3L * key.length, -2, 2).toArray();
-        return Model.linear(recipe, List.of("a", "b", "c"), Link.SOFTMAX, new double[] {0.1, 0.2, 0.3}, key, weights);
+        return ModelImpl.linear(
+                recipe, List.of("a", "b", "c"), Link.SOFTMAX, new double[] {0.1, 0.2, 0.3}, key, weights);
     }
 
     /** Two ensembles, either of which can mark a paragraph as spam. */
     static Model either() {
-        Trees site = trees().trees().orElseThrow();
+        Trees site = ModelImpl.of(trees()).trees().orElseThrow();
         Trees both = Trees.builder(site.columns(), new double[] {-0.5, 0.25})
                 .all(0, site)
                 .all(
@@ -103,7 +104,12 @@ final class Models {
                                 .tree(0, new Split(0, 0.5f, true, new Leaf(-2, 3), new Leaf(2, 1)))
                                 .build())
                 .build();
-        return Model.trees(trees().recipe(), List.of("on-topic", "spam"), Link.EITHER, both, trees().knowledge());
+        return ModelImpl.trees(
+                trees().recipe(),
+                List.of("on-topic", "spam"),
+                Link.EITHER,
+                both,
+                ModelImpl.of(trees()).knowledge());
     }
 
     /** Like {@link #either}, with the second ensemble smoothed. */
@@ -113,14 +119,19 @@ final class Models {
 
     /** Like {@link #either}, with a third ensemble that scores the topic from a text score. */
     static Model withTopicScore() {
-        Trees two = either().trees().orElseThrow();
+        Trees two = ModelImpl.of(either()).trees().orElseThrow();
         int score = two.columns().indexOf("text:other-topic");
         Trees.Builder three = Trees.builder(two.columns(), new double[] {-0.5, 0.25, -1});
         for (int output = 0; output < 2; output++) {
             three.tree(output, new Split(output, 0.5f, true, new Leaf(-2, 3), new Leaf(2, 1)));
         }
         three.tree(2, new Split(score, 0, true, new Leaf(-2, 3), new Leaf(6, 1)));
-        return Model.trees(either().recipe(), either().labels(), Link.EITHER, three.build(), either().knowledge());
+        return ModelImpl.trees(
+                either().recipe(),
+                either().labels(),
+                Link.EITHER,
+                three.build(),
+                ModelImpl.of(either()).knowledge());
     }
 
     /** Adds a second stage to {@link #withTopicScore}: a paragraph is spam if the previous one looks like spam. */
@@ -172,7 +183,7 @@ final class Models {
                     column % 2,
                     new Split(column, 0.5f, true, new Leaf(random.nextFloat(), 3), new Leaf(random.nextFloat(), 1)));
         }
-        return Model.trees(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees.build(), knowledge);
+        return ModelImpl.trees(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees.build(), knowledge);
     }
 
     /** A linear model with a lexicon and a line memory. */
@@ -193,7 +204,8 @@ final class Models {
                 .with(LineMemory.of(random.longs(3).toArray(), new int[] {1, 2, 3}, new int[] {1, 1, 2}));
         long[] key = {1, 2, -3};
         double[] weights = {1, -1, 2, -2, 0.5, -0.5};
-        return Model.linear(recipe, List.of("a", "b"), Link.ONE_VS_REST, new double[] {1, -1}, key, weights, knowledge);
+        return ModelImpl.linear(
+                recipe, List.of("a", "b"), Link.ONE_VS_REST, new double[] {1, -1}, key, weights, knowledge);
     }
 
     private static Map<String, Long> keys(FeatureRecipe recipe, String... paragraphs) {

@@ -145,10 +145,10 @@ class MultiLabelClassifierTest {
 
     @Test
     void eachLoaderNamesTheOtherOne() {
-        assertThatThrownBy(() -> ModelFile.parse(file(true)))
+        assertThatThrownBy(() -> ModelSections.parse(file(true)))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessageContaining("MultiLabelClassifier");
-        assertThatThrownBy(() -> read(ModelFile.bytes(Models.threeLabels())))
+        assertThatThrownBy(() -> read(ModelSections.bytes(Models.threeLabels())))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessageContaining("ParagraphClassifier");
     }

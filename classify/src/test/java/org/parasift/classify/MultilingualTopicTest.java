@@ -31,7 +31,8 @@ class MultilingualTopicTest {
             Двете страни се срещнаха в столицата в понеделник след седмици на отлагане, като това е първата им среща.
             Те се договориха да се видят отново, но не казаха какво ще стане след това и как ще се отрази на плановете.
             """;
-    private static final Model MODEL = ParagraphClassifier.builtIn().model().withTopicModel(topicModel());
+    private static final ModelImpl MODEL =
+            ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(topicModel());
     private static final ParagraphClassifier CLASSIFIER = ParagraphClassifier.of(MODEL);
 
     private static TopicModel topicModel() {
@@ -132,13 +133,13 @@ class MultilingualTopicTest {
 
     @Test
     void theModelFileKeepsNameSubwordsAndLanguages() {
-        byte[] bytes = ModelFile.bytes(MODEL);
-        Model read = ModelFile.parse(bytes);
+        byte[] bytes = ModelSections.bytes(MODEL);
+        ModelImpl read = ModelImpl.of(ModelSections.parse(bytes));
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(10);
         assertThat(read.topicModel().orElseThrow().name()).isEqualTo("trade");
         assertThat(read.topicModel().orElseThrow().languages()).containsExactly("en", "ru");
         assertThat(ParagraphClassifier.of(read).withTitle("крикет").topic(article(RUSSIAN)))
                 .contains(topic("крикет", RUSSIAN));
-        assertThat(ModelFile.bytes(read)).isEqualTo(bytes);
+        assertThat(ModelSections.bytes(read)).isEqualTo(bytes);
     }
 }

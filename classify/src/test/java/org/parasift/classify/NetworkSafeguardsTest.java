@@ -183,9 +183,13 @@ class NetworkSafeguardsTest {
     @Test
     void fineTuningEmptiesAShortItemOnlyIfItIsTheCause() {
         FineTuning stricter = FineTuning.of(1.5, 8, new long[0], new double[0], true);
-        assertThat(cleaner(ALL_STORY.fineTuned(stricter)).clean(HEADLINE).text())
+        assertThat(cleaner(ModelImpl.of(ALL_STORY).fineTuned(stricter))
+                        .clean(HEADLINE)
+                        .text())
                 .isBlank();
-        assertThat(cleaner(ALL_ERRORS.fineTuned(stricter)).clean(HEADLINE).text())
+        assertThat(cleaner(ModelImpl.of(ALL_ERRORS).fineTuned(stricter))
+                        .clean(HEADLINE)
+                        .text())
                 .contains(HEADLINE);
     }
 
@@ -196,7 +200,7 @@ class NetworkSafeguardsTest {
                 .withBuiltInMarkup()
                 .withDropThreshold(0.4)
                 .anySubject();
-        assertThat(cleaner(ModelFile.parse(ModelFile.bytes(copy)))
+        assertThat(cleaner(ModelSections.parse(ModelSections.bytes(copy)))
                         .clean(HEADLINE)
                         .text())
                 .contains(HEADLINE);

@@ -45,12 +45,12 @@ class NetworkTest {
                     "Die Außenminister beider Länder haben sich in Genf getroffen, um über einen Waffenstillstand zu sprechen.",
                     "Eine Einigung werde nicht vor der kommenden Woche erwartet, sagten mehrere Diplomaten am Rande."));
 
-    private static final Model RANDOM = model(
+    private static final ModelImpl RANDOM = ModelImpl.of(model(
             layers -> {
                 Random random = new Random(1);
                 layers.all().forEach(layer -> List.of(layer.weights()).forEach(row -> fill(row, random)));
             },
-            Network.Offsets.NONE);
+            Network.Offsets.NONE));
 
     private static float[] fill(float[] values, Random random) {
         for (int i = 0; i < values.length; i++) {
@@ -69,12 +69,13 @@ class NetworkTest {
         QuantizedRows embeddings = QuantizedRows.of(100, 16, 4, row -> fill(new float[16], new Random(row)));
         return new NetworkRows(ParagraphClassifier.builtIn().model(), vectors)
                 .model(new Network(vectors, embeddings, layers, offsets), FeatureRecipe.articles())
-                .with(new DecisionPolicy("spam", 0.2, 0.8));
+                .withPolicy(new DecisionPolicy("spam", 0.2, 0.8));
     }
 
     /** Returns the model as release 0.6.0 would have stored it. */
     static Model withoutSafeguards(Model model) {
-        return model.with(new NetworkScorer(NetworkRows.networkOf(model).orElseThrow(), true, Generation.NETWORK_1));
+        return ModelImpl.of(model)
+                .with(new NetworkScorer(NetworkRows.networkOf(model).orElseThrow(), true, Generation.NETWORK_1));
     }
 
     /** Returns a model that gives every unit the same spam score and kind. */
@@ -152,23 +153,23 @@ class NetworkTest {
 
     @Test
     void aStoredModelHasTheSameScoresAndBytes() {
-        byte[] bytes = ModelFile.bytes(RANDOM.withGolden(List.of("Read more", "")));
-        Model read = ModelFile.parse(bytes);
+        byte[] bytes = ModelSections.bytes(RANDOM.withGolden(List.of("Read more", "")));
+        Model read = ModelSections.parse(bytes);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(7);
         assertThat(explain(read, ARTICLE)).isEqualTo(explain(RANDOM, ARTICLE));
-        assertThat(ModelFile.bytes(read)).isEqualTo(bytes);
+        assertThat(ModelSections.bytes(read)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
     @ValueSource(floats = {Float.NaN, 1e30f})
     void aFileWithAnUnboundedWeightIsRefused(float weight) {
-        byte[] bytes = ModelFile.bytes(model(
+        byte[] bytes = ModelSections.bytes(model(
                 layers -> {
                     Dense input = layers.input();
                     input.weights()[0][0] = weight;
                 },
                 Network.Offsets.NONE));
-        assertThatThrownBy(() -> ModelFile.parse(bytes))
+        assertThatThrownBy(() -> ModelSections.parse(bytes))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessageContaining("network weight");
     }
@@ -227,9 +228,9 @@ class NetworkTest {
     void otherLanguagesCanBeKeptWholeAlsoInAStoredModel() {
         Model model = withoutSafeguards(constant(5, Output.PROMO, Network.Offsets.NONE))
                 .anySubject();
-        Model stored = ModelFile.parse(ModelFile.bytes(model.keepOtherLanguages()));
-        assertThat(model.cleansOtherLanguages()).isTrue();
-        assertThat(stored.cleansOtherLanguages()).isFalse();
+        Model stored = ModelSections.parse(ModelSections.bytes(model.keepOtherLanguages()));
+        assertThat(ModelImpl.of(model).cleansOtherLanguages()).isTrue();
+        assertThat(ModelImpl.of(stored).cleansOtherLanguages()).isFalse();
         assertThat(ParagraphClassifier.of(model).classify(GERMAN))
                 .map(Verdict::decision)
                 .containsOnly(Decision.DROP);
@@ -242,7 +243,10 @@ class NetworkTest {
     void aNetworkUsesTheTreesForOtherLanguagesThatItsFileHas() {
         Model trees = StoredTrees.model();
         assertThat(RANDOM.trees()).isEmpty();
-        assertThat(explain(RANDOM.withOtherLanguages(trees.otherLanguages().orElseThrow()), GERMAN))
+        assertThat(explain(
+                        RANDOM.withOtherLanguages(
+                                ModelImpl.of(trees).otherLanguages().orElseThrow()),
+                        GERMAN))
                 .map(Explanation::score)
                 .isEqualTo(
                         explain(trees, GERMAN).stream().map(Explanation::score).toList());

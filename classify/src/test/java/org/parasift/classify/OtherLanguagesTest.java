@@ -103,9 +103,11 @@ class OtherLanguagesTest {
 
     @Test
     void aModelFileKeepsTheStageAndTheOmittedRules() {
-        Model changed = model.without(FixedRule.FOREIGN_PARAGRAPH);
-        Model read = ModelFile.parse(ModelFile.bytes(changed));
-        assertThat(read.omittedRules()).isEqualTo(changed.omittedRules()).contains(FixedRule.FOREIGN_PARAGRAPH);
+        ModelImpl changed = ModelImpl.of(model).without(FixedRule.FOREIGN_PARAGRAPH);
+        Model read = ModelSections.parse(ModelSections.bytes(changed));
+        assertThat(ModelImpl.of(read).omittedRules())
+                .isEqualTo(changed.omittedRules())
+                .contains(FixedRule.FOREIGN_PARAGRAPH);
         assertThat(clean(read, PAGE).text())
                 .isEqualTo(clean(changed, PAGE).text())
                 .contains(STORY)

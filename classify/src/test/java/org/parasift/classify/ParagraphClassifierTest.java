@@ -88,9 +88,10 @@ class ParagraphClassifierTest {
     void anyTopicKeepsSmoothing() {
         RunSmoothing second = new RunSmoothing(1, 1.5);
         Model model = TreeParts.smoothed(Models.withTopicScore(), second);
-        assertThat(model.anySubject().smoothing()).contains(second);
-        assertThat(ModelFile.parse(ModelFile.bytes(model)).smoothing()).contains(second);
-        assertThat(TreeParts.smoothed(Models.withTopicScore(), new RunSmoothing(2, 1.5))
+        assertThat(ModelImpl.of(model).anySubject().smoothing()).contains(second);
+        assertThat(ModelImpl.of(ModelSections.parse(ModelSections.bytes(model))).smoothing())
+                .contains(second);
+        assertThat(ModelImpl.of(TreeParts.smoothed(Models.withTopicScore(), new RunSmoothing(2, 1.5)))
                         .anySubject()
                         .smoothing())
                 .isEmpty();
@@ -126,7 +127,7 @@ class ParagraphClassifierTest {
     }
 
     private static double[] scores(Model model, String text) {
-        UnitTable table = model.pipeline().analyzer().analyze(text, ArticleSettings.DEFAULT);
+        UnitTable table = ModelImpl.of(model).pipeline().analyzer().analyze(text, ArticleSettings.DEFAULT);
         return table.get(0).scores.values();
     }
 
@@ -155,8 +156,9 @@ class ParagraphClassifierTest {
     @Test
     void aLinearModelNeverDropsTextWithoutKnownWords() {
         FeatureRecipe texts = FeatureRecipe.texts();
-        long known = Models.with(texts, Map.of("word:troops", 1.0)).key(0);
-        Model biased = Model.linear(
+        long known =
+                ModelImpl.of(Models.with(texts, Map.of("word:troops", 1.0))).key(0);
+        Model biased = ModelImpl.linear(
                 texts,
                 List.of("on-topic", "spam"),
                 Link.SOFTMAX,

@@ -28,7 +28,7 @@ class PassSettingsTest {
     private static final String QUESTION = "Can the ceasefire hold once the observers have gone home?";
 
     private static Model with(PassSetting setting, double value) {
-        return MODEL.withPassSettings(PassSettings.DEFAULT.with(setting, value));
+        return ModelImpl.of(MODEL).withPassSettings(PassSettings.DEFAULT.with(setting, value));
     }
 
     private static Explanation answer(Model model) {
@@ -119,7 +119,7 @@ class PassSettingsTest {
         Model model = with(PassSetting.ANSWER, 1);
 
         assertThat(ModelSections.version(model)).isEqualTo(9);
-        assertThat(answer(ModelFile.parse(ModelFile.bytes(model)))).isEqualTo(answer(model));
+        assertThat(answer(ModelSections.parse(ModelSections.bytes(model)))).isEqualTo(answer(model));
     }
 
     @Test

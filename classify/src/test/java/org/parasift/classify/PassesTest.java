@@ -115,7 +115,7 @@ class PassesTest {
     void theTermsOfAnOffTopicScoreAddUpExactly() {
         Article article = ParagraphSplitter.split("a", OFF_TOPIC);
         for (int percent = 30; percent < 70; percent++) {
-            Model model = ParagraphClassifier.builtIn().model().withSubjectThreshold(percent / 100.0);
+            Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withSubjectThreshold(percent / 100.0);
             Explanation why = ParagraphClassifier.of(model).explain(article, 0);
             assertThat(why.reasons()).extracting(Reason::feature).containsExactly("bias", "topic");
             assertThat(why.reasons().get(0).contribution()
@@ -128,9 +128,10 @@ class PassesTest {
     void theTopicChangesNoScoreOfAUnit() {
         Model model = ParagraphClassifier.builtIn().model();
         Article article = ParagraphSplitter.split("a", OFF_TOPIC);
-        UnitTable filtered = model.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable filtered = ModelImpl.of(model).pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         Model withoutTopic = model.anySubject().keepUnrelated(); // that pass needs the topic too
-        UnitTable unfiltered = withoutTopic.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable unfiltered =
+                ModelImpl.of(withoutTopic).pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         assertThat(filtered.topic().status()).isEqualTo(Topic.Status.OFF_TOPIC);
         assertThat(unfiltered.hasTopic()).as("the topic is computed on request").isFalse();
         assertThat(filtered.size()).isEqualTo(3);
@@ -142,7 +143,7 @@ class PassesTest {
 
     @Test
     void aShortArticleReleasesTheAnalysisOfALongerOne() {
-        Analyzer analyzer = StoredTrees.model().pipeline().analyzer();
+        Analyzer analyzer = ModelImpl.of(StoredTrees.model()).pipeline().analyzer();
         Article spanish = ParagraphSplitter.split("a", OFF_TOPIC_SPANISH.repeat(2));
         Unit last = analyzer.analyze(spanish, ArticleSettings.DEFAULT).get(3);
         assertThat(last.scores.scorer()).isInstanceOf(LanguageNeutralScorer.class);

@@ -13,7 +13,8 @@ class RecurringLinesTest {
     private static final Article ARTICLE =
             Article.of("a", List.of("Troops crossed the border.", "Ministers said that talks would go on next week."));
 
-    private static final Model NEWS = ParagraphClassifier.builtIn().model();
+    private static final ModelImpl NEWS =
+            ModelImpl.of(ParagraphClassifier.builtIn().model());
 
     /** Creates a classifier whose memory stores the last line under site-specific keys. */
     private static ParagraphClassifier remembering(long[] sites, int... articles) {

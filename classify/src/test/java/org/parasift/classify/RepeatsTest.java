@@ -42,7 +42,7 @@ class RepeatsTest {
 
     @Test
     void theRuleCanBeSwitchedOff() {
-        Model model = ParagraphClassifier.builtIn().model().without(FixedRule.REPEATED_PARAGRAPH);
+        Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).without(FixedRule.REPEATED_PARAGRAPH);
         ArticleCleaner without =
                 ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic();
         assertThat(List.of(ENGLISH, SPANISH, JAPANESE))

@@ -60,13 +60,15 @@ class RunSmoothingTest {
         Article article = Article.of("a", paragraphs);
         Model plain = Models.either();
         RunSmoothing smoothing = new RunSmoothing(1, 0.75);
-        UnitTable unsmoothed = plain.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable unsmoothed = ModelImpl.of(plain).pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         double[] scores = new double[2 * paragraphs.size()];
         for (int p = 0; p < paragraphs.size(); p++) {
             System.arraycopy(unsmoothed.get(p).scores.values(), 0, scores, 2 * p, 2);
         }
-        UnitTable smoothed =
-                TreeParts.smoothed(plain, smoothing).pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable smoothed = ModelImpl.of(TreeParts.smoothed(plain, smoothing))
+                .pipeline()
+                .analyzer()
+                .analyze(article, ArticleSettings.DEFAULT);
         int raised = 0;
         for (int i = 0; i < 2 * paragraphs.size(); i++) {
             int p = i < paragraphs.size() ? i : random.nextInt(paragraphs.size());
@@ -84,7 +86,7 @@ class RunSmoothingTest {
         for (int i = 0; i < 200; i++) {
             paragraphs.add("Read more. ".repeat(1 + i % 9) + i);
         }
-        Analyzer analyzer = Models.smoothed().pipeline().analyzer();
+        Analyzer analyzer = ModelImpl.of(Models.smoothed()).pipeline().analyzer();
         UnitTable table = analyzer.analyze(Article.of("a", paragraphs), ArticleSettings.DEFAULT);
         UnitScorer scorer = table.get(0).scores.scorer();
         PredictionPass prediction = new PredictionPass();

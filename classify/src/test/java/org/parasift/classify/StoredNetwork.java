@@ -17,6 +17,6 @@ final class StoredNetwork {
 
     private static ParagraphClassifier read() {
         byte[] bytes = StoredTrees.builtInModelAt("d00be5e7");
-        return bytes.length == 0 ? ParagraphClassifier.builtIn() : ParagraphClassifier.of(ModelFile.parse(bytes));
+        return bytes.length == 0 ? ParagraphClassifier.builtIn() : ParagraphClassifier.of(ModelSections.parse(bytes));
     }
 }

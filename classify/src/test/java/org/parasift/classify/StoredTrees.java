@@ -13,7 +13,7 @@ public final class StoredTrees {
     private static final byte[] BYTES = builtInModelAt(COMMIT);
 
     private static final class Parsed {
-        static final Model MODEL = ModelFile.parse(BYTES);
+        static final Model MODEL = ModelSections.parse(BYTES);
     }
 
     private StoredTrees() {}

@@ -20,7 +20,8 @@ class TopicFilterTest {
             The two sides met in the capital on Monday after weeks of delay, officials said.
             They agreed to meet again next month, according to a statement from both sides.
             """;
-    private static final Model MODEL = ParagraphClassifier.builtIn().model().withTopicModel(twoWords());
+    private static final ModelImpl MODEL =
+            ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(twoWords());
 
     private final ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(MODEL));
 
@@ -105,11 +106,11 @@ class TopicFilterTest {
 
     @Test
     void theModelFileKeepsThresholdAndFilter() {
-        byte[] bytes = ModelFile.bytes(MODEL.withSubjectThreshold(0.3).anySubject());
-        Model read = ModelFile.parse(bytes);
+        byte[] bytes = ModelSections.bytes(MODEL.withSubjectThreshold(0.3).anySubject());
+        Model read = ModelSections.parse(bytes);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(10);
         assertThat(read.judgesSubject()).isFalse();
-        assertThat(read.topicModel().orElseThrow().threshold()).isEqualTo(0.3);
-        assertThat(ModelFile.bytes(read)).isEqualTo(bytes);
+        assertThat(ModelImpl.of(read).topicModel().orElseThrow().threshold()).isEqualTo(0.3);
+        assertThat(ModelSections.bytes(read)).isEqualTo(bytes);
     }
 }

@@ -10,18 +10,18 @@ public final class TreeParts {
     private TreeParts() {}
 
     static Model smoothed(Model model, RunSmoothing smoothing) {
-        TreeScorer own = (TreeScorer) model.scorer();
-        return model.with(new TreeScorer(own.trees(), Optional.of(smoothing), own.second()));
+        TreeScorer own = (TreeScorer) ModelImpl.of(model).scorer();
+        return ModelImpl.of(model).with(new TreeScorer(own.trees(), Optional.of(smoothing), own.second()));
     }
 
     /** Adds trees over the {@link #secondColumns}. */
     public static Model withSecondStage(Model model, Trees second) {
-        TreeScorer own = (TreeScorer) model.scorer();
-        return model.with(new TreeScorer(own.trees(), own.smoothing(), Optional.of(second.ensemble())));
+        TreeScorer own = (TreeScorer) ModelImpl.of(model).scorer();
+        return ModelImpl.of(model).with(new TreeScorer(own.trees(), own.smoothing(), Optional.of(second.ensemble())));
     }
 
     /** Lists the inputs of a second stage. */
     public static List<String> secondColumns(Model model) {
-        return ContextScorer.names(model.pipeline().extractor().columns());
+        return ContextScorer.names(ModelImpl.of(model).pipeline().extractor().columns());
     }
 }

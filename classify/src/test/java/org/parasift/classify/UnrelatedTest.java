@@ -144,8 +144,9 @@ class UnrelatedTest {
         assertThat(alone(MODEL, STORY)).isEqualTo(Decision.KEEP);
         assertThat(List.of(
                         MODEL.anySubject(),
-                        MODEL.withSubjectThreshold(0),
-                        MODEL.withTopicModel(MODEL.topicModel().orElseThrow())))
+                        ModelImpl.of(MODEL).withSubjectThreshold(0),
+                        ModelImpl.of(MODEL)
+                                .withTopicModel(ModelImpl.of(MODEL).topicModel().orElseThrow())))
                 .allSatisfy(model -> assertThat(alone(model, SPORT)).isNotEqualTo(Decision.DROP))
                 .allSatisfy(model -> assertThat(alone(model, NOTICE)).isEqualTo(Decision.DROP));
     }
@@ -210,8 +211,9 @@ class UnrelatedTest {
 
     @Test
     void fineTuningIsStoredAndSurvivesOtherChanges() {
-        Model tuned = tuned(tuned(MODEL, "traffic", 60), "traffic", 40).withSubjectThreshold(0);
-        assertThat(explain(ModelFile.parse(ModelFile.bytes(tuned)), article(TRAFFIC))
+        Model tuned =
+                ModelImpl.of(tuned(tuned(MODEL, "traffic", 60), "traffic", 40)).withSubjectThreshold(0);
+        assertThat(explain(ModelSections.parse(ModelSections.bytes(tuned)), article(TRAFFIC))
                         .score())
                 .isEqualTo(
                         explain(tuned(MODEL, "traffic", 100), article(TRAFFIC)).score());
@@ -230,7 +232,8 @@ class UnrelatedTest {
 
     @Test
     void onlyAModelWithThePassNeedsFormatVersion8() {
-        ArticleCleaner stored = ArticleCleaner.of(ParagraphClassifier.of(ModelFile.parse(ModelFile.bytes(MODEL))))
+        ArticleCleaner stored = ArticleCleaner.of(
+                        ParagraphClassifier.of(ModelSections.parse(ModelSections.bytes(MODEL))))
                 .anyTopic();
         assertThat(stored.clean(article(SPORT, ADVERT)).verdicts())
                 .isEqualTo(CLEANER.clean(article(SPORT, ADVERT)).verdicts());
@@ -241,8 +244,8 @@ class UnrelatedTest {
     @Test
     void weightsForAnotherVocabularyOrOutOfRangeAreRefused() {
         Model small = NetworkTest.constant(0, Output.PROMO, Network.Offsets.NONE);
-        assertThatThrownBy(
-                        () -> NetworkRows.withUnrelated(small, MODEL.unrelated().orElseThrow()))
+        assertThatThrownBy(() -> NetworkRows.withUnrelated(
+                        small, ModelImpl.of(MODEL).unrelated().orElseThrow()))
                 .hasMessageContaining("same vocabulary");
         assertThatThrownBy(() -> regression(Evidence.FIRST).plus(Double.NaN)).hasMessageContaining("weight NaN");
     }

@@ -55,8 +55,8 @@ class UnusedColumnsTest {
     }
 
     private static List<float[]> rows(Model model, Optional<Trees> second) {
-        TreeScorer first = (TreeScorer) model.scorer();
-        FeatureExtractor extractor = model.pipeline().extractor();
+        TreeScorer first = (TreeScorer) ModelImpl.of(model).scorer();
+        FeatureExtractor extractor = ModelImpl.of(model).pipeline().extractor();
         Page page = new Page();
         ContextScorer scorer =
                 new TreeScorer(first.trees(), first.smoothing(), second.map(Trees::ensemble)).worker(extractor, page);

@@ -48,7 +48,7 @@ class WordingTest {
     private static final String CLICKBAIT =
             "The secret weapon that has Cairo terrified, and why nobody is talking about it";
 
-    private static final Model MODEL = withWording(HandSetPass.MODEL);
+    private static final ModelImpl MODEL = ModelImpl.of(withWording(HandSetPass.MODEL));
 
     private static Model withWording(Model model) {
         float[][] weights = new float[Wording.COUNT][WordPairs.ROWS];
@@ -61,7 +61,8 @@ class WordingTest {
                 regression(Evidence.PITCH),
                 Optional.of(regression(Evidence.SOFT_NEWS)),
                 TaughtSpam.NONE);
-        return NetworkRows.withUnrelated(model, model.unrelated().orElseThrow().withWording(wording));
+        return NetworkRows.withUnrelated(
+                model, ModelImpl.of(model).unrelated().orElseThrow().withWording(wording));
     }
 
     /** The features of two words are the start with the first, the first, their pair, and so on. */
@@ -367,7 +368,9 @@ class WordingTest {
         String text = String.join("\n", HEADLINE, PITCH, STORY, CLICKBAIT, ENDING);
 
         assertThat(ModelSections.version(model)).isEqualTo(10);
-        assertThat(cleaner(ModelFile.parse(ModelFile.bytes(model))).clean(text).verdicts())
+        assertThat(cleaner(ModelSections.parse(ModelSections.bytes(model)))
+                        .clean(text)
+                        .verdicts())
                 .isEqualTo(cleaner(model).clean(text).verdicts());
     }
 

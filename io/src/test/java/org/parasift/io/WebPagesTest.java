@@ -22,6 +22,7 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.ParagraphClassifier;
@@ -129,7 +130,7 @@ class WebPagesTest {
     void topicFilterAppliesOnlyToEnglishPages() {
         long[] keys = {1};
         TopicModel rejectsAll = TopicModel.of(-5, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.5);
-        Model model = ParagraphClassifier.builtIn().model().withTopicModel(rejectsAll);
+        Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(rejectsAll);
         ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(MarkupModel::builtIn));
 
         CleanedArticle english = cleaner.clean(ArticleIO.fromHtml(full()));

@@ -12,6 +12,7 @@ import org.apache.spark.SparkConf;
 import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.cli.Main;
 import org.parasift.cli.Parasift;
@@ -189,7 +190,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
             model.cleaningRefusal().ifPresent(message -> {
                 throw new NoModelException(message);
             });
-            if (skipOffTopic && read.judgesSubject() && read.topicModel().isEmpty()) {
+            if (skipOffTopic
+                    && read.judgesSubject()
+                    && ModelImpl.of(read).topicModel().isEmpty()) {
                 throw new NoModelException(
                         model.shown() + ": --skip-off-topic requires a topic model (use the built-in model)");
             }

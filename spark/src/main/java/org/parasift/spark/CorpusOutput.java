@@ -29,6 +29,7 @@ import org.apache.hadoop.util.functional.FutureIO;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.read.RecordLimit;
@@ -160,7 +161,7 @@ record CorpusOutput(Path folder, FileSystem files) {
     /** Stores the model that classifies the corpus, and its templates. Both are kept for use on the command line. */
     void model(Model model) throws IOException {
         // The model comes last, because a resumed run that finds it does not learn again.
-        if (model.supportsTemplates()) {
+        if (ModelImpl.of(model).supportsTemplates()) {
             ByteArrayOutputStream table = new ByteArrayOutputStream();
             Csv.writeByteOrderMark(table);
             TemplateFile.write(model.templates(), table);

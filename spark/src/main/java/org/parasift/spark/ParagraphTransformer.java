@@ -23,6 +23,7 @@ import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -272,9 +273,10 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         if (isDefined(dropThreshold)) {
             read = read.withDropThreshold((Double) getOrDefault(dropThreshold));
         }
-        MarkupChoice pages = (getOrDefault(model).isEmpty() || read.usesMarkup()) && !(Boolean) getOrDefault(textOnly)
-                ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
-                : MarkupChoice.TEXT_ONLY;
+        MarkupChoice pages =
+                (getOrDefault(model).isEmpty() || ModelImpl.of(read).usesMarkup()) && !(Boolean) getOrDefault(textOnly)
+                        ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
+                        : MarkupChoice.TEXT_ONLY;
         Set<CleaningOption> options = CleaningOption.of(
                 (Boolean) getOrDefault(wholeLines), (Boolean) getOrDefault(spans), (Boolean) getOrDefault(markdown));
         return SharedModel.of(read, pages, Rescue.NONE, Set.of(), options, spark);

@@ -15,6 +15,7 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.markup.MarkupChoice;
 
@@ -46,7 +47,7 @@ public final class SqlFunctions {
 
     /** Registers the functions with a model, which classifies web pages by their markup if it {@linkplain Model#usesMarkup uses markup}. */
     public static void register(SparkSession spark, Model model) {
-        MarkupChoice pages = model.usesMarkup() ? MarkupChoice.builtIn(false) : MarkupChoice.TEXT_ONLY;
+        MarkupChoice pages = ModelImpl.of(model).usesMarkup() ? MarkupChoice.builtIn(false) : MarkupChoice.TEXT_ONLY;
         register(spark, SharedModel.of(model, pages, spark), StageCoverage.none(spark));
     }
 

@@ -80,7 +80,7 @@ class ColumnsTest {
     @Test
     void theTransformerUsesTheGivenModel() throws Exception {
         Path model = folder.resolve("keep.psm");
-        ModelFile.write(ParagraphClassifier.builtIn().model().with(new DecisionPolicy("spam", 1, 1)), model);
+        ModelFile.write(ParagraphClassifier.builtIn().model().withPolicy(new DecisionPolicy("spam", 1, 1)), model);
         Dataset<Row> result =
                 new ParagraphTransformer().setModel(model.toUri().toString()).transform(texts());
         assertThat(result.select("parasift.cleaned").first().getString(0)).isEqualTo(seed());

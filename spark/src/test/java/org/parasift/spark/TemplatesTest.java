@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
@@ -307,7 +308,7 @@ class TemplatesTest {
         run(texts, out, "--learn-templates", "-m", model("site-memory", Knowledge.NONE.with(old), "on-topic", "spam"));
 
         Model model = ModelFile.read(out.resolve("_model.psm"));
-        LineMemory memory = model.knowledge().memory().orElseThrow();
+        LineMemory memory = ModelImpl.of(model).knowledge().memory().orElseThrow();
         assertThat(memory.articles(0)).isEqualTo(9);
         assertThat(memory.size()).isOne();
         assertThat(model.templates().list()).extracting(Template::line).containsExactly(FOOTER);
@@ -328,7 +329,7 @@ class TemplatesTest {
                 FeatureRecipe.parse("recipe 1\ntokens\n" + family + "\nweighting tf=binary idf=no norm=none\n");
         Path file = folder.resolve("model.psm");
         ModelFile.write(
-                Model.linear(
+                ModelImpl.linear(
                         recipe, List.of(labels), Link.SOFTMAX, new double[2], new long[0], new double[0], knowledge),
                 file);
         return file;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.train.tribuo.CorpusDataSource;
@@ -101,7 +102,7 @@ class PrivateModelTest {
         Path file = Files.writeString(folder.resolve("articles.csv"), table);
         Training training = Training.of(file).fromScratch();
 
-        assertThat(training.run().classifier().model().names().values())
+        assertThat(ModelImpl.of(training.run().classifier().model()).names().values())
                 .contains("word:voucher")
                 .noneMatch(name -> name.contains(SECRET));
     }

@@ -13,6 +13,7 @@ import org.parasift.bench.process.Competitor.Inputs;
 import org.parasift.bench.process.ProcessRun;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -66,7 +67,7 @@ public sealed interface TunedCompetitor {
                     Files.size(file)));
             for (int features : compact) {
                 Path smallFile = folder.resolve("compact.psm");
-                Model small = model.compact(features);
+                Model small = ModelImpl.of(model).compact(features);
                 ModelFile.write(small, smallFile);
                 String who = name() + " --compact " + features;
                 results.add(new Result(

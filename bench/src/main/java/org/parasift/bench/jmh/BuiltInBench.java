@@ -7,6 +7,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.BenchText;
 import org.parasift.bench.text.NewsText;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
 import org.parasift.features.internal.recipe.FeatureExtractor;
@@ -27,7 +28,7 @@ public class BuiltInBench {
     private final ParagraphClassifier classifier = ParagraphClassifier.builtIn();
     private final Session session = classifier.session();
     private final FeatureExtractor extractor =
-            classifier.model().recipe().compile(classifier.model().knowledge());
+            classifier.model().recipe().compile(ModelImpl.of(classifier.model()).knowledge());
     private final long tokens = articles.stream()
             .mapToLong(article -> extractor.tokenizer().tokenize(article.text()).size())
             .sum();

@@ -6,6 +6,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.LabelledText;
+import org.parasift.classify.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -36,7 +37,8 @@ public class FitBench {
     @Label(value = "Parasift, with export and parity check", ours = true)
     public long parasift(Counters work) {
         work.add(bytes, texts.size());
-        return Fitter.fit(examples, FeatureRecipe.texts(), TrainerSpec.parse(trainer), TribuoPipeline.SEED)
+        return ModelImpl.of(
+                        Fitter.fit(examples, FeatureRecipe.texts(), TrainerSpec.parse(trainer), TribuoPipeline.SEED))
                 .size();
     }
 

@@ -10,6 +10,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 
 /** How fast do Parasift and Tribuo load the same weights from a temporary file? */
 @State(Scope.Thread)
@@ -39,7 +40,7 @@ public class LoadBench {
     @Label(value = "Parasift", ours = true)
     public long parasift(Counters work) throws IOException {
         work.items++;
-        return ModelFile.read(ours).size();
+        return ModelImpl.of(ModelFile.read(ours)).size();
     }
 
     /** Loads Tribuo's model and returns its feature count. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -50,7 +51,7 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
         }
         double[] bias =
                 Arrays.stream(id).mapToDouble(row -> fitted.get(row, features)).toArray();
-        return new SameWeights(tribuo, trained, Model.linear(recipe, labels, Link.SOFTMAX, bias, key, weights));
+        return new SameWeights(tribuo, trained, ModelImpl.linear(recipe, labels, Link.SOFTMAX, bias, key, weights));
     }
 
     /** Maps Tribuo's feature names to Parasift's keys, such as {@code 2-N=the/cat} to {@code word:the cat}. */

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import org.parasift.builder.examples.NewsExamples;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.Trees;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.learned.Knowledge;
@@ -51,6 +52,6 @@ public final class StageCodecs {
         List<String> columns =
                 shape.columns().stream().map(column -> column.name()).toList();
         Trees none = Trees.builder(columns, new double[2]).build();
-        return Model.trees(recipe, NewsExamples.LABELS, Link.EITHER, none, Knowledge.NONE);
+        return ModelImpl.trees(recipe, NewsExamples.LABELS, Link.EITHER, none, Knowledge.NONE);
     }
 }

@@ -16,6 +16,7 @@ import org.parasift.builder.measures.LabelledSite;
 import org.parasift.builder.measures.LabelledSite.Label;
 import org.parasift.builder.measures.RemovalCounts;
 import org.parasift.builder.measures.SiteRemovals;
+import org.parasift.classify.ModelImpl;
 import org.parasift.io.internal.data.Notices;
 
 /**
@@ -34,7 +35,8 @@ record TemplateSet(ParagraphSet source, String file) implements DevelopmentSet {
     public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
         Optional<UnseenRows> unseen = source.unseen(folder, models);
         if (unseen.isEmpty()
-                || !models.namesOf(model -> !model.classifier().model().supportsTemplates())
+                || !models.namesOf(model ->
+                                !ModelImpl.of(model.classifier().model()).supportsTemplates())
                         .isEmpty()) {
             return List.of();
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.parasift.classify.LanguageIdModel;
+import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.language.LanguageSection;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
@@ -63,7 +64,7 @@ public final class LanguageIdTraining {
                 settings.number("language-id.lead-margin"));
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         LanguageSection.writeFile(detector, file);
-        return LanguageIdModel.read(new ByteArrayInputStream(file.toByteArray()));
+        return ModelFile.readLanguageIdModel(new ByteArrayInputStream(file.toByteArray()));
     }
 
     private SampleScorer fit(List<String> codes, FeatureFamily family, String settingsPrefix) {

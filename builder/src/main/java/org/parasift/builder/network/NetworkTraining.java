@@ -109,7 +109,7 @@ public final class NetworkTraining {
     static Model model(Network network, NetworkThresholds thresholds, Model parts) {
         return new NetworkRows(parts, network.vectors())
                 .model(thresholds.calibrated(network), FINE_TUNING)
-                .with(thresholds.policy())
+                .withPolicy(thresholds.policy())
                 .withManifest(
                         Map.of(TemplateThresholds.KEY, thresholds.templates().toString()));
     }

@@ -19,6 +19,7 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.builder.topic.GeopoliticsTraining;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SegmentModel;
 import org.parasift.train.internal.fit.Fitter;
@@ -56,7 +57,7 @@ final class BuiltInStages {
         manifest.putAll(topic.manifest());
         manifest.putAll(identifier.manifest());
         manifest.putAll(settings.without("markup").manifest());
-        return model.withManifest(manifest).withGolden(Fitter.GOLDEN);
+        return ModelImpl.of(model).withManifest(manifest).withGolden(Fitter.GOLDEN);
     }
 
     /** Returns a function from a site to the model of the fold that holds it out, without the pass for unrelated paragraphs. */
@@ -76,7 +77,8 @@ final class BuiltInStages {
     }
 
     private static Model withTopic(Model model, Model topic) {
-        return model.withTopicModel(topic.topicModel().orElseThrow());
+        return ModelImpl.of(model)
+                .withTopicModel(ModelImpl.of(topic).topicModel().orElseThrow());
     }
 
     private Model topic() throws IOException {
@@ -92,7 +94,7 @@ final class BuiltInStages {
     private Model topicModel(Settings own) throws IOException {
         TopicData topics = TopicData.training(files.dataFolder(), files.labelFolder(), own);
         files.requireUnchanged();
-        return StageCodecs.EMPTY
+        return ModelImpl.of(StageCodecs.EMPTY)
                 .withTopicModel(GeopoliticsTraining.fit(topics.articles(), own))
                 .withManifest(GeopoliticsTraining.manifest(topics));
     }
@@ -101,13 +103,13 @@ final class BuiltInStages {
     private Model languageIdentifier(Settings own) throws IOException {
         LanguageIdData samples = LanguageIdData.read(files.dataFolder(), files.labelFolder(), own);
         files.requireUnchanged();
-        return StageCodecs.EMPTY
+        return ModelImpl.of(StageCodecs.EMPTY)
                 .withLanguageIdModel(LanguageIdTraining.fit(samples, own))
                 .withManifest(samples.manifest());
     }
 
     private NetworkStage network(Model identifier) throws IOException {
-        Model parts = identifier.withSegmentModel(segmenter(identifier));
+        Model parts = ModelImpl.of(identifier).withSegmentModel(segmenter(identifier));
         return new NetworkStage(files, labels, settings, cache, parts, progress);
     }
 
@@ -115,7 +117,7 @@ final class BuiltInStages {
     private SegmentModel segmenter(Model identifier) throws IOException {
         Model builtIn = ParagraphClassifier.builtIn().model();
         if (!settings.flag("segments.retrain")) {
-            return builtIn.segmentModel().orElseThrow();
+            return ModelImpl.of(builtIn).segmentModel().orElseThrow();
         }
         Map<String, String> key = new TreeMap<>(files.hashes());
         key.put("language identifier", StageCodecs.hash(identifier));
@@ -124,9 +126,10 @@ final class BuiltInStages {
             SegmentData texts = SegmentDataReader.read(
                     files.dataFolder(), labels, identifier.languageIdModel().orElseThrow(), own);
             files.requireUnchanged();
-            return StageCodecs.EMPTY.withSegmentModel(new SegmenterTraining(texts, builtIn.anySubject(), own).fit());
+            return ModelImpl.of(StageCodecs.EMPTY)
+                    .withSegmentModel(new SegmenterTraining(texts, builtIn.anySubject(), own).fit());
         });
-        return trained.segmentModel().orElseThrow();
+        return ModelImpl.of(trained).segmentModel().orElseThrow();
     }
 
     private void reportScores(Model model) {

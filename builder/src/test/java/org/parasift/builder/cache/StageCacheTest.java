@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
@@ -29,7 +30,7 @@ class StageCacheTest {
     private static final FeatureRecipe SHAPE = new FeatureRecipe(
             Set.of(), List.of(new FeatureFamily.Shape()), new Weighting(Weighting.Tf.COUNT, false, false));
     private static final Model EMPTY =
-            Model.linear(SHAPE, List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
+            ModelImpl.linear(SHAPE, List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
 
     @TempDir
     private Path folder = Path.of("");

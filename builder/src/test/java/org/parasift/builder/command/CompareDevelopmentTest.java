@@ -33,6 +33,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.text.Hashes;
@@ -528,8 +529,8 @@ class CompareDevelopmentTest {
     private Path keepingAll() throws IOException {
         Path file = data.resolve("keeping.psm");
         Calibration doubt = new Calibration.Isotonic(List.of(0.0, 1.0), List.of(0.2, 0.8));
-        Model doubting = ModelFile.read(strong).with(doubt).withGolden(List.of());
-        ModelFile.write(doubting.with(new DecisionPolicy("spam", 1, 1)), file);
+        Model doubting = ModelImpl.of(ModelFile.read(strong)).with(doubt).withGolden(List.of());
+        ModelFile.write(doubting.withPolicy(new DecisionPolicy("spam", 1, 1)), file);
         return file;
     }
 

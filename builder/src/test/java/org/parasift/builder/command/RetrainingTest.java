@@ -27,6 +27,7 @@ import org.parasift.builder.training.BuiltInTraining;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.command.ExitCode;
@@ -87,7 +88,7 @@ class RetrainingTest {
         assertThat(first.err())
                 .contains("held-out sites, english articles: spam F1")
                 .doesNotContain("these settings");
-        Model model = ModelFile.read(shared.resolve("first.psm"));
+        ModelImpl model = ModelImpl.of(ModelFile.read(shared.resolve("first.psm")));
         assertThat(model.trees()).isEmpty();
         assertThat(model.judgesSubject()).isTrue();
         assertThat(model.removesUnrelated()).isTrue();

@@ -20,6 +20,7 @@ import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.InputException;
 
@@ -94,7 +95,7 @@ class LanguageIdTrainingTest {
     void aModelFileKeepsTheIdentifier() throws IOException {
         LanguageIdModel identifier = train();
         Path file = folder.resolve("model.psm");
-        ModelFile.write(ParagraphClassifier.builtIn().model().withLanguageIdModel(identifier), file);
+        ModelFile.write(ModelImpl.of(ParagraphClassifier.builtIn().model()).withLanguageIdModel(identifier), file);
         Model read = ModelFile.read(file);
         assertThat(bytes(read.languageIdModel().orElseThrow())).isEqualTo(bytes(identifier));
         assertThat(ParagraphClassifier.of(read).identifyLanguage(sentence(SERBIAN)))
@@ -104,7 +105,8 @@ class LanguageIdTrainingTest {
     @Test
     void aTruncatedFileIsRejected() throws IOException {
         byte[] file = bytes(train());
-        assertThatThrownBy(() -> LanguageIdModel.read(new ByteArrayInputStream(Arrays.copyOf(file, file.length / 2))))
+        assertThatThrownBy(() ->
+                        ModelFile.readLanguageIdModel(new ByteArrayInputStream(Arrays.copyOf(file, file.length / 2))))
                 .isInstanceOf(ModelFormatException.class);
     }
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.ModelImpl;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.markup.MarkupChoice;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,7 +37,7 @@ public final class MarkupOptions {
 
     /** Validates the options and reads any named markup model. The text model may itself {@linkplain Model#usesMarkup ask for markup}. */
     public MarkupChoice read(ModelOption textModel, Model model) {
-        return read(textModel.isBuiltIn() || model.usesMarkup());
+        return read(textModel.isBuiltIn() || ModelImpl.of(model).usesMarkup());
     }
 
     private MarkupChoice read(boolean byDefault) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
@@ -236,12 +237,12 @@ public final class ModelOption {
         Model read = readAsItIs(console, loader);
         applyEncoderOption(read.recipe(), console);
         if (topicThreshold != null) {
-            if (read.topicModel().isEmpty()) {
+            if (ModelImpl.of(read).topicModel().isEmpty()) {
                 throw new NoModelException(
                         shown()
                                 + ": --topic-threshold requires a topic model (use the built-in model, or one fine-tuned from it)");
             }
-            read = read.withSubjectThreshold(topicThreshold);
+            read = ModelImpl.of(read).withSubjectThreshold(topicThreshold);
         }
         read = keepOtherLanguages ? read.keepOtherLanguages() : read;
         read = keepUnrelated ? read.keepUnrelated() : read;
@@ -329,7 +330,7 @@ public final class ModelOption {
 
     /** Throws {@link NoModelException} unless site templates can be learned and applied with the model. */
     public void requireTemplateSupport(Model read) {
-        if (!read.supportsTemplates()) {
+        if (!ModelImpl.of(read).supportsTemplates()) {
             throw new NoModelException(shown() + ": site templates require a model with the label "
                     + read.policy().dropLabel() + " and one other (its labels: " + String.join(", ", read.labels())
                     + ")" + (read.labels().size() == 2 ? "; " + DropLabels.ADVICE : ""));
@@ -423,9 +424,14 @@ public final class ModelOption {
 
     /** Returns a short string that identifies a model. */
     public static String fingerprint(Model model) {
-        return checksum(model.manifest() + " " + model.policy() + " " + model.calibration()
-                + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
-                + (model.cleansOtherLanguages() ? " languages" : "") + (model.removesUnrelated() ? " unrelated" : "")
+        return checksum(model.manifest() + " " + model.policy() + " "
+                + ModelImpl.of(model).calibration()
+                + ModelImpl.of(model)
+                        .topicModel()
+                        .map(topic -> " " + topic.threshold())
+                        .orElse("")
+                + (ModelImpl.of(model).cleansOtherLanguages() ? " languages" : "")
+                + (ModelImpl.of(model).removesUnrelated() ? " unrelated" : "")
                 + (model.labelThresholds().isEmpty() ? "" : " labels " + model.labelThresholds())
                 + (model.dropLabels().size() < 2 ? "" : " drops " + model.dropLabels())
                 + (model.templates().isEmpty() ? "" : " templates " + checksum(model.templates())));

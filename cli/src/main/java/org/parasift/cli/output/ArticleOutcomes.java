@@ -4,6 +4,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
@@ -136,7 +137,8 @@ public final class ArticleOutcomes {
         tellLosses(console, tellsOffTopic ? emptied - offTopicEmptied : emptied);
         if (tellsOffTopic) {
             long kept = offTopic - offTopicDropped;
-            String about = model.topicModel()
+            String about = ModelImpl.of(model)
+                    .topicModel()
                     .filter(topic -> model.judgesSubject()) // a disabled filter may be for another topic
                     .map(topic -> " (not about " + topic.name() + ")")
                     .orElse("");
@@ -157,7 +159,7 @@ public final class ArticleOutcomes {
     /** Reports the articles that the model's topic filter did not check, and why, unless that filter is disabled. */
     public synchronized void tellUnchecked(Console console, Model model) {
         if (model.judgesSubject() && unchecked.total() > 0) {
-            model.topicModel().map(unchecked::describe).ifPresent(console::complain);
+            ModelImpl.of(model).topicModel().map(unchecked::describe).ifPresent(console::complain);
         }
     }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.FineTuning;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.cli.Run;
 import org.parasift.train.Training;
 import org.parasift.train.internal.adapt.SiteAdapter;
@@ -60,7 +61,7 @@ class OldTreeModelsTest {
                 () -> training.startFrom(model),
                 () -> new FineTuner(model, 1),
                 () -> new SiteAdapter(model, List.of()),
-                () -> model.fineTuned(FineTuning.of(1, 0.5, new long[0], new double[0], false)));
+                () -> ModelImpl.of(model).fineTuned(FineTuning.of(1, 0.5, new long[0], new double[0], false)));
         assertThat(calls)
                 .allSatisfy(call -> assertThatIllegalArgumentException()
                         .isThrownBy(call)

@@ -237,7 +237,7 @@ public record Evaluation(
      * 0.
      */
     public static List<Prediction> forAnyThreshold(Model model, List<Prediction> predictions) {
-        Model dropsAll = model.with(new DecisionPolicy(model.policy().dropLabel(), 0, 0));
+        Model dropsAll = model.withPolicy(new DecisionPolicy(model.policy().dropLabel(), 0, 0));
         List<Prediction> atZero =
                 predictions(ParagraphClassifier.of(dropsAll), model.labels(), Prediction.examples(predictions));
         List<Prediction> merged = new ArrayList<>();

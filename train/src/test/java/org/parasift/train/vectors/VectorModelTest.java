@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.page.Page;
@@ -68,7 +69,7 @@ class VectorModelTest {
         VectorTable custom = VectorTable.of(List.of("war"), List.of(new float[] {1, 2}));
         VectorTable first = VectorTable.builtIn("multilingual-1").orElseThrow();
         for (VectorTable table : List.of(VectorTable.builtIn(), first, custom)) {
-            Model model = Model.linear(
+            Model model = ModelImpl.linear(
                     recipe(table), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 1});
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             ModelFile.write(model, out);

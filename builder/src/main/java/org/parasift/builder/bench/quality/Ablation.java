@@ -8,6 +8,7 @@ import org.parasift.bench.report.Table;
 import org.parasift.builder.data.NewsData;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
@@ -77,7 +78,7 @@ final class Ablation {
     Table rules() {
         List<List<Object>> rows = new ArrayList<>();
         rows.add(errors("none", model));
-        RULES.forEach(rule -> rows.add(errors(name(rule), model.without(rule))));
+        RULES.forEach(rule -> rows.add(errors(name(rule), ModelImpl.of(model).without(rule))));
         return new Table(
                 "Hand-set rules",
                 "Errors with one rule switched off, on the labelled lines and on the synthetic insertions of generator B.",

@@ -14,6 +14,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
@@ -70,7 +71,8 @@ final class CostTables {
         Map<String, ArticleCleaner> cleaners = new LinkedHashMap<>();
         cleaners.put("all parts", cleaner(reference));
         cleaners.put("recurrent layers", cleaner(masked.withoutRecurrentLayers()));
-        Ablation.RULES.forEach(rule -> cleaners.put(Ablation.name(rule), cleaner(reference.without(rule))));
+        Ablation.RULES.forEach(rule -> cleaners.put(
+                Ablation.name(rule), cleaner(ModelImpl.of(reference).without(rule))));
         return timeTable(
                 "Without the recurrent layers or a rule",
                 "The time for " + articles.size()

@@ -106,6 +106,6 @@ final class MaskedNetworks {
 
     private Model with(Layers layers) {
         Network changed = new Network(network.vectors(), network.embeddings(), layers, network.offsets());
-        return rows.model(changed, model.recipe()).with(model.policy());
+        return rows.model(changed, model.recipe()).withPolicy(model.policy());
     }
 }

@@ -23,6 +23,7 @@ import org.parasift.builder.topic.GeopoliticsTraining;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.train.corpus.Corpus;
@@ -73,7 +74,7 @@ public final class TopicRun {
      * @throws BenchException if the model has no topic model
      */
     public TopicRun(Model model) {
-        if (model.topicModel().isEmpty()) {
+        if (ModelImpl.of(model).topicModel().isEmpty()) {
             throw new BenchException("the model has no topic model (expected one made by train --shipped)");
         }
         this.cleaner = ArticleCleaner.of(ParagraphClassifier.of(model));

@@ -18,6 +18,7 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.builder.topic.GeopoliticsTraining;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
@@ -110,8 +111,7 @@ class TopicRunTest {
                 new TopicArticle("r", "", "", "", RUSSIAN, TopicLabel.OTHER, 10, "ru"));
         List<TopicArticle> articles =
                 Collections.nCopies(20, distinct).stream().flatMap(List::stream).toList();
-        return ParagraphClassifier.builtIn()
-                .model()
+        return ModelImpl.of(ParagraphClassifier.builtIn().model())
                 .withTopicModel(GeopoliticsTraining.fit(articles, BuiltInSettings.defaults()));
     }
 

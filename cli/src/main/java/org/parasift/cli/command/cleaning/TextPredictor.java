@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.Link;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
@@ -79,7 +80,7 @@ sealed interface TextPredictor {
 
         @Override
         public boolean findsBoilerplate() {
-            return classifier.model().link() == Link.EITHER;
+            return ModelImpl.of(classifier.model()).link() == Link.EITHER;
         }
 
         @Override

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.Trees;
 import org.parasift.cli.command.ModelOption;
@@ -111,24 +112,30 @@ public final class InspectCommand extends BaseCommand {
             writeJson(model.labels(), false, model.recipe(), model.manifest());
             return;
         }
-        String size = model.trees()
+        String size = ModelImpl.of(model)
+                .trees()
                 .map(trees -> trees.columns().size() + " columns under " + NumberFormats.count(trees.size(), "tree"))
-                .orElseGet(() -> model.canBeFineTuned() ? "read by a network" : Integer.toString(model.size()));
+                .orElseGet(() -> ModelImpl.of(model).canBeFineTuned()
+                        ? "read by a network"
+                        : Integer.toString(ModelImpl.of(model).size()));
         String spam = model.policy().dropLabel();
         StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
                 + ModelOption.bytes(model).length + " bytes"
                 + "\nlabels       " + labels(model.labels())
                 + "\nfeatures     " + size
-                + "\nlink         " + model.link() + "\n");
-        model.fineTuning()
-                .ifPresent(tuning -> text.append("fine-tuning  " + NumberFormats.count(model.size(), "feature")
+                + "\nlink         " + ModelImpl.of(model).link() + "\n");
+        ModelImpl.of(model)
+                .fineTuning()
+                .ifPresent(tuning -> text.append("fine-tuning  "
+                        + NumberFormats.count(ModelImpl.of(model).size(), "feature")
                         + ", scale " + NumberFormats.score(tuning.scale()) + ", bias " + Figures.signed(tuning.bias())
                         + "\n"));
-        model.smoothing()
+        ModelImpl.of(model)
+                .smoothing()
                 .ifPresent(how -> text.append("runs         score " + how.output()
                         + " is smoothed over up to four paragraphs, with a bonus of " + NumberFormats.score(how.step())
                         + " for each further one\n"));
-        text.append("calibration  " + calibration(model.calibration()) + "\ndecisions    "
+        text.append("calibration  " + calibration(ModelImpl.of(model).calibration()) + "\ndecisions    "
                 + (model.labels().contains(spam)
                         ? "P(" + String.join(" or ", model.dropLabels()) + "): " + Figures.thresholds(model.policy())
                         : "none: there is no label " + spam)
@@ -136,13 +143,14 @@ public final class InspectCommand extends BaseCommand {
         if (!model.labelThresholds().isEmpty()) {
             text.append("threshold    " + TrainingText.labelRule(model) + "\n");
         }
-        model.topicModel()
+        ModelImpl.of(model)
+                .topicModel()
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
                         + NumberFormats.score(topic.threshold()) + ", review below "
                         + NumberFormats.score(topic.review())
                         + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
         text.append(
-                model.removesUnrelated()
+                ModelImpl.of(model).removesUnrelated()
                         ? "unrelated    removes advertisements and paragraphs on another topic\n"
                         : "");
         text.append(isBrief() ? ModelSummary.training(model.manifest()) : provenance(model.recipe(), model.manifest()));
@@ -182,18 +190,19 @@ public final class InspectCommand extends BaseCommand {
     }
 
     private void strongest(StringBuilder text, Model model) {
-        if (model.trees().isPresent()) {
-            columns(text, model.trees().get());
-            if (model.fineTuning().isEmpty()) {
+        if (ModelImpl.of(model).trees().isPresent()) {
+            columns(text, ModelImpl.of(model).trees().get());
+            if (ModelImpl.of(model).fineTuning().isEmpty()) {
                 return;
             }
-        } else if (model.canBeFineTuned() && model.fineTuning().isEmpty()) {
+        } else if (ModelImpl.of(model).canBeFineTuned()
+                && ModelImpl.of(model).fineTuning().isEmpty()) {
             return; // a network has no weights per feature
         }
         Map<Long, Integer> rowOf = new TreeMap<>();
-        for (int row = 0; row < model.size(); row++) {
-            if (model.names().containsKey(model.key(row))) {
-                rowOf.put(model.key(row), row);
+        for (int row = 0; row < ModelImpl.of(model).size(); row++) {
+            if (ModelImpl.of(model).names().containsKey(ModelImpl.of(model).key(row))) {
+                rowOf.put(ModelImpl.of(model).key(row), row);
             }
         }
         if (rowOf.isEmpty()) {
@@ -204,7 +213,7 @@ public final class InspectCommand extends BaseCommand {
         for (int label = binary ? 1 : 0; label < model.labels().size(); label++) {
             int of = label;
             List<Integer> rows = new ArrayList<>(rowOf.values());
-            rows.sort(Comparator.comparingDouble(row -> -model.weight(row, of)));
+            rows.sort(Comparator.comparingDouble(row -> -ModelImpl.of(model).weight(row, of)));
             weights(text, model, rows, label);
             if (binary) {
                 Collections.reverse(rows);
@@ -227,13 +236,14 @@ public final class InspectCommand extends BaseCommand {
     private void weights(StringBuilder text, Model model, List<Integer> rows, int label) {
         text.append("\nstrongest for " + model.labels().get(label) + "\n");
         List<Integer> inFavour = rows.stream()
-                .filter(row -> model.weight(row, label) > 0)
+                .filter(row -> ModelImpl.of(model).weight(row, label) > 0)
                 .limit(features)
                 .toList();
         text.append(inFavour.isEmpty() ? "  no named feature\n" : "");
         for (int row : inFavour) {
-            String name = String.valueOf(model.names().get(model.key(row)));
-            text.append(Figures.line(Figures.signed(model.weight(row, label)), name));
+            String name = String.valueOf(
+                    ModelImpl.of(model).names().get(ModelImpl.of(model).key(row)));
+            text.append(Figures.line(Figures.signed(ModelImpl.of(model).weight(row, label)), name));
         }
     }
 }

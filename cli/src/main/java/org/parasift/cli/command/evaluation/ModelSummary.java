@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Formats the lines that {@code inspect} prints on a terminal instead of the recipe, the manifest and the weights. */
@@ -41,7 +42,9 @@ final class ModelSummary {
 
     /** Lists the single words with the highest weights, in one line for each of the first labels. */
     static String strongestWords(Model model) {
-        boolean hasWeights = model.fineTuning().isPresent() || (model.trees().isEmpty() && !model.canBeFineTuned());
+        boolean hasWeights = ModelImpl.of(model).fineTuning().isPresent()
+                || (ModelImpl.of(model).trees().isEmpty()
+                        && !ModelImpl.of(model).canBeFineTuned());
         if (!hasWeights) {
             return "";
         }
@@ -54,11 +57,13 @@ final class ModelSummary {
     }
 
     private static String strongestWords(Model model, int label) {
-        return IntStream.range(0, model.size())
-                .filter(row -> model.weight(row, label) > 0)
+        return IntStream.range(0, ModelImpl.of(model).size())
+                .filter(row -> ModelImpl.of(model).weight(row, label) > 0)
                 .boxed()
-                .sorted(Comparator.comparingDouble(row -> -model.weight(row, label)))
-                .map(row -> model.names().getOrDefault(model.key(row), ""))
+                .sorted(Comparator.comparingDouble(row -> -ModelImpl.of(model).weight(row, label)))
+                .map(row -> ModelImpl.of(model)
+                        .names()
+                        .getOrDefault(ModelImpl.of(model).key(row), ""))
                 .filter(name -> name.startsWith(WORD) && !name.contains(" "))
                 .limit(WORDS)
                 .map(name -> name.substring(WORD.length()))

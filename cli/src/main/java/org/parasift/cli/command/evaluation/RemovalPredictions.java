@@ -60,7 +60,7 @@ final class RemovalPredictions {
 
     /** Returns a model with other thresholds for its own labels. */
     static Model withThresholds(Model model, DecisionPolicy thresholds) {
-        return model.with(new DecisionPolicy(model.policy().dropLabel(), thresholds.review(), thresholds.drop()));
+        return model.withPolicy(new DecisionPolicy(model.policy().dropLabel(), thresholds.review(), thresholds.drop()));
     }
 
     /** Adds the counts of decisions, which the evaluation of more than two labels lacks. */

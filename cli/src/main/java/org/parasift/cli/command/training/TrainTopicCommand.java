@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.TopicModel;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
@@ -185,7 +186,7 @@ public final class TrainTopicCommand extends BaseCommand {
     }
 
     private static String summary(String source, OwnTopicTraining.Result result) {
-        TopicModel filter = result.model().topicModel().orElseThrow();
+        TopicModel filter = ModelImpl.of(result.model()).topicModel().orElseThrow();
         StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
                 + "languages " + languages(filter) + "\n"
                 + "held out  5 folds; near-duplicate articles stay together\n\n"

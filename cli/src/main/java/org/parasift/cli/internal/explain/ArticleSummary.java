@@ -12,6 +12,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Explanation;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.RemovedSpan;
@@ -43,7 +44,8 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
         StringBuilder text = new StringBuilder(line(document.id()
                 + topic.map(found -> " (topic: " + describe(found) + ")").orElse("")));
         if (topic.isPresent() && topic.get().probability().isPresent()) {
-            String name = configured.model().topicModel().orElseThrow().name();
+            String name =
+                    ModelImpl.of(configured.model()).topicModel().orElseThrow().name();
             text.append(detail(ContributionList.inLine(configured.explainTopic(article), name, room())));
         }
         Map<Integer, List<RemovedSpan>> removed = cleaned.removed().stream()

@@ -15,6 +15,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.RemovedSpan;
@@ -128,7 +129,8 @@ public final class ParagraphExplanations {
 
     /** The features of a linear model or of trees are the reason themselves. */
     private static boolean hasNetwork(Model model) {
-        return model.canBeFineTuned() && model.trees().isEmpty();
+        return ModelImpl.of(model).canBeFineTuned()
+                && ModelImpl.of(model).trees().isEmpty();
     }
 
     private static Map<Paragraph, String> removalReasons(CleanedArticle cleaned) {
@@ -194,7 +196,7 @@ public final class ParagraphExplanations {
 
     private void explainTopic(
             StringBuilder text, InputDocument.Text document, ParagraphClassifier configured, Topic topic) {
-        TopicModel filter = configured.model().topicModel().orElseThrow();
+        TopicModel filter = ModelImpl.of(configured.model()).topicModel().orElseThrow();
         text.append(document.id() + (document.title().isEmpty() ? "" : ": " + oneLine(document.title())) + "\n");
         text.append("topic: " + topic.status().field());
         if (topic.probability().isEmpty()) {
@@ -229,8 +231,9 @@ public final class ParagraphExplanations {
         }
         // A network or a second stage scores boilerplate and text from unrelated articles together.
         boolean both = why.output() == 0
-                && (read.trees().isEmpty() || read.secondTrees().isPresent());
-        boolean several = read.link() == Link.EITHER && why.output() < TAKEN_FOR.size() && !both;
+                && (ModelImpl.of(read).trees().isEmpty()
+                        || ModelImpl.of(read).secondTrees().isPresent());
+        boolean several = ModelImpl.of(read).link() == Link.EITHER && why.output() < TAKEN_FOR.size() && !both;
         String takenFor = several ? ", as " + TAKEN_FOR.get(why.output()) : "";
         contributions.append(text, why.strongest(why.reasons().size()), why.score(), why.label() + takenFor);
     }

@@ -20,6 +20,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Browser;
 import org.parasift.features.internal.recipe.FeatureExtractor;
@@ -63,8 +64,8 @@ class DoubtfulParagraphsTest {
         double[] weights = names.byKey().values().stream()
                 .flatMapToDouble(name -> DoubleStream.of(LOG_ODDS.getOrDefault(name, 0.0), 0))
                 .toArray();
-        Model model = Model.linear(recipe, List.of("junk", "news"), Link.SOFTMAX, new double[2], keys, weights);
-        ModelFile.write(model.with(new DecisionPolicy("junk", 0.3, 0.8)), root.resolve("model.psm"));
+        Model model = ModelImpl.linear(recipe, List.of("junk", "news"), Link.SOFTMAX, new double[2], keys, weights);
+        ModelFile.write(model.withPolicy(new DecisionPolicy("junk", 0.3, 0.8)), root.resolve("model.psm"));
     }
 
     @Test

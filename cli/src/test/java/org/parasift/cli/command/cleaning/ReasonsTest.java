@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.TopicModel;
 import org.parasift.cli.Run;
@@ -36,7 +37,8 @@ class ReasonsTest {
         TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.9);
         Path model = Files.write(
                 root.resolve("undecided.psm"),
-                ModelOption.bytes(ParagraphClassifier.builtIn().model().withTopicModel(undecided)));
+                ModelOption.bytes(
+                        ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(undecided)));
 
         assertThat(Run.in(root, STORY, "classify", "-", "-m", model, "--to=text")
                         .out())

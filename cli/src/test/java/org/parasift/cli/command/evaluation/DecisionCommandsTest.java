@@ -140,7 +140,7 @@ class DecisionCommandsTest {
     @Test
     void evaluateScoresDecisionsSeparatelyFromMostProbableLabels() throws IOException {
         Path strict = root.resolve("strict.psm");
-        ModelFile.write(ModelFile.read(model).with(new DecisionPolicy("spam", 0.5, 1)), strict);
+        ModelFile.write(ModelFile.read(model).withPolicy(new DecisionPolicy("spam", 0.5, 1)), strict);
         String verdicts = Run.in(root, "", "classify", Run.SEEDS, "-m", strict).out();
         int dropped = verdicts.split(",DROP,", -1).length - 1;
         int reviewed = verdicts.split(",REVIEW,", -1).length - 1;

@@ -83,13 +83,13 @@ class SameDecisionsTest {
         Model builtIn = ParagraphClassifier.builtIn().model();
         // Without the manifest, the seeds do not count as training data.
         ModelFile.write(
-                builtIn.with(new DecisionPolicy("spam", 0.1, random.nextDouble(0.2, 0.45)))
+                builtIn.withPolicy(new DecisionPolicy("spam", 0.1, random.nextDouble(0.2, 0.45)))
                         .withManifest(Map.of()),
                 news);
         Path linear = root.resolve("linear.psm");
         Model fitted =
                 Fitter.fit(CorpusReader.readSeeds(Run.SEEDS).counted(), FeatureRecipe.texts(), TrainerSpec.USUAL, seed);
-        ModelFile.write(fitted.with(new DecisionPolicy("spam", 0.05, 0.05)), linear);
+        ModelFile.write(fitted.withPolicy(new DecisionPolicy("spam", 0.05, 0.05)), linear);
 
         JsonNode comparison = json("compare", news, linear, data).path("f1");
         long spam = labels.values().stream().filter("spam"::equals).count();

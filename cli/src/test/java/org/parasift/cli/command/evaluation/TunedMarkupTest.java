@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.cli.Run;
 
 /** A tuned model reads web pages as the original does. */
@@ -17,14 +18,14 @@ class TunedMarkupTest {
 
     @Test
     void theBuiltInModelKeepsItsMarkupModel() throws IOException {
-        assertThat(tune("built-in").usesMarkup()).isTrue();
+        assertThat(ModelImpl.of(tune("built-in")).usesMarkup()).isTrue();
     }
 
     @Test
     void aModelFromScratchGetsNone() throws IOException {
         Path linear = root.resolve("linear.psm");
         Run.in(root, "", "train", Run.SEEDS, "--recipe=words", "-o", linear).succeeded();
-        assertThat(tune(linear.toString()).usesMarkup()).isFalse();
+        assertThat(ModelImpl.of(tune(linear.toString())).usesMarkup()).isFalse();
     }
 
     private Model tune(String model) throws IOException {

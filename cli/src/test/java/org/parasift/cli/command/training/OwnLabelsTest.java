@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.cli.Run;
 
 /** Trains on tables of single texts, and uses the results. */
@@ -163,6 +164,6 @@ class OwnLabelsTest {
         assertThat(use("", "predict", table).err()).doesNotContain("use clean");
 
         train(table, "--from-scratch");
-        assertThat(ModelFile.read(model()).canBeFineTuned()).isFalse();
+        assertThat(ModelImpl.of(ModelFile.read(model())).canBeFineTuned()).isFalse();
     }
 }

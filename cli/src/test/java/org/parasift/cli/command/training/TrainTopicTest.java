@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.cli.Run;
 
 class TrainTopicTest {
@@ -74,7 +75,7 @@ class TrainTopicTest {
                 .isEqualTo(Run.in(root, "", "classify", page, "--any-topic").out())
                 .isNotEqualTo(Run.in(root, "", "classify", page, "-m", model, "--text-only")
                         .out());
-        assertThat(ModelFile.read(model).usesMarkup()).isTrue();
+        assertThat(ModelImpl.of(ModelFile.read(model)).usesMarkup()).isTrue();
     }
 
     @Test

@@ -3,14 +3,16 @@ package consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
-import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -21,11 +23,15 @@ class ConsumerTest {
     }
 
     @Test
-    void aModelClassifies() {
-        Model model = Model.linear(
-                FeatureRecipe.texts(), List.of("on-topic", "spam"), Link.SOFTMAX, new double[] {0, 1}, new long[0],
-                new double[0]);
-        assertEquals("spam", ParagraphClassifier.of(model).classifyText("Read more").label());
+    void aModelIsWrittenAndRead() throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        ModelFile.write(ParagraphClassifier.builtIn().model().anySubject(), file);
+        Model model = ModelFile.read(new ByteArrayInputStream(file.toByteArray()));
+        assertEquals(
+                "spam",
+                ParagraphClassifier.of(model)
+                        .classifyText("Sign up for our newsletter")
+                        .label());
     }
 
     @Test

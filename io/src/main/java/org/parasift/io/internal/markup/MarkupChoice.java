@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.MarkupModel;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 
 /** Specifies how to classify web pages, in a form that Spark can send to its executors. Immutable. */
@@ -39,7 +40,7 @@ public final class MarkupChoice implements Serializable {
         ParagraphClassifier own = bodyOnly ? classifier.bodyOnly() : classifier;
         if (model.length == 0) {
             // A stored model may use an earlier built-in markup model.
-            return own.model().usesMarkup() ? own : own.withMarkup(MarkupModel::builtIn);
+            return ModelImpl.of(own.model()).usesMarkup() ? own : own.withMarkup(MarkupModel::builtIn);
         }
         MarkupModel parsed = parse(model);
         return own.withMarkup(() -> parsed);

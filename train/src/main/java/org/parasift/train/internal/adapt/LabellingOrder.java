@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.features.internal.page.Page;
@@ -67,8 +68,10 @@ public final class LabellingOrder {
     }
 
     private void findDoubt(ParagraphClassifier classifier) {
-        FeatureExtractor extractor =
-                classifier.model().recipe().compile(classifier.model().knowledge());
+        FeatureExtractor extractor = classifier
+                .model()
+                .recipe()
+                .compile(ModelImpl.of(classifier.model()).knowledge());
         Page page = new Page();
         FeatureVector words = new FeatureVector();
         for (int a = 0; a < articles.size(); a++) {

@@ -17,6 +17,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.FineTuningInputs;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
@@ -88,15 +89,16 @@ final class BaseInputs {
     Map<Long, String> names(Model model, List<List<Example>> articles) {
         List<Example> rows = articles.stream().flatMap(List::stream).toList();
         LongPredicate nameable = StrongestFeatures.nameable(rows, row -> keys(rows.get(row)));
-        Set<Long> wanted = IntStream.range(0, model.size())
-                .filter(row -> nameable.test(model.key(row)))
+        Set<Long> wanted = IntStream.range(0, ModelImpl.of(model).size())
+                .filter(row -> nameable.test(ModelImpl.of(model).key(row)))
                 .boxed()
-                .sorted(Comparator.comparingDouble(row -> -Math.abs(model.weight(row, 1))))
+                .sorted(Comparator.comparingDouble(
+                        row -> -Math.abs(ModelImpl.of(model).weight(row, 1))))
                 .limit(NAMED)
-                .map(model::key)
+                .map(ModelImpl.of(model)::key)
                 .collect(Collectors.toCollection(HashSet::new));
         Map<Long, String> names = new TreeMap<>();
-        FeatureExtractor extractor = base.recipe().compile(base.knowledge());
+        FeatureExtractor extractor = base.recipe().compile(ModelImpl.of(base).knowledge());
         Page page = new Page();
         for (List<Example> article : articles) {
             page.open(article.get(0).article(), extractor.tokenizer());

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.text.Article;
@@ -84,13 +85,13 @@ public final class FineTuner {
         this.base = CleaningLabels.STANDARD.named(start);
         this.inputs = new BaseInputs(base);
         this.known = Sketches.parse(base.manifest().getOrDefault(Evaluation.SKETCHES, ""));
-        this.penalty = new WordPenalty(base.recipe().compile(base.knowledge()));
+        this.penalty = new WordPenalty(base.recipe().compile(ModelImpl.of(base).knowledge()));
         this.seed = seed;
     }
 
     /** Returns whether a model can be fine-tuned, as the built-in model and those derived from it can. */
     public static boolean supports(Model model) {
-        return model.canBeFineTuned() && CleaningLabels.applyTo(model);
+        return ModelImpl.of(model).canBeFineTuned() && CleaningLabels.applyTo(model);
     }
 
     /**
@@ -123,7 +124,8 @@ public final class FineTuner {
         manifest.put(Evaluation.SKETCHES, inherited + Sketches.of(corpus.plain() ? List.of() : corpus.articles()));
         manifest.put("recipe", base.recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
-        return labels.named(model.withManifest(manifest)
+        return labels.named(ModelImpl.of(model)
+                .withManifest(manifest)
                 .withNames(inputs.names(model, sample(rows)))
                 .withGolden(Fitter.GOLDEN));
     }
@@ -174,7 +176,7 @@ public final class FineTuner {
             return model;
         }
         // The layout of these articles is arbitrary, so they teach only words, and cannot select a threshold.
-        CorrectionFit fit = new CorrectionFit(0, base.calibration(), penalty);
+        CorrectionFit fit = new CorrectionFit(0, ModelImpl.of(base).calibration(), penalty);
         Model tuned = corrected(
                 model, paragraphs, fit, 0, OptionalDouble.of(base.policy().drop()));
         if (cleansArticles) {
@@ -217,7 +219,7 @@ public final class FineTuner {
         List<Article> taught =
                 teaching.stream().map(own -> own.get(0).article()).toList();
         int newArticles = taught.size() - known.copies(taught).size();
-        CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
+        CorrectionFit fit = new CorrectionFit(newArticles, ModelImpl.of(base).calibration(), penalty);
         Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
         // Labelled story can reverse what a table has taught.
         List<String> story = texts(teaching.stream().flatMap(List::stream).toList(), false);
@@ -261,7 +263,7 @@ public final class FineTuner {
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(model.policy().drop());
         return NetworkRows.withPageTuning(
-                model.usesMarkup() ? model : model.withBuiltInMarkup(),
+                ModelImpl.of(model).usesMarkup() ? model : model.withBuiltInMarkup(),
                 PageTuning.of(texts(rows, true), texts(rows, false), forText));
     }
 
@@ -306,7 +308,7 @@ public final class FineTuner {
             drop = dropThreshold.orElseGet(() -> StoryThreshold.select(rows, fit, base.policy(), lowest));
             manifest.put(THRESHOLD, Double.toString(drop));
         }
-        Model tuned = model.fineTuned(fitted.tuning()).withManifest(manifest);
+        Model tuned = ModelImpl.of(model).fineTuned(fitted.tuning()).withManifest(manifest);
         return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
     }
 
@@ -319,7 +321,7 @@ public final class FineTuner {
             Consumer<Example> leftOut) {
         Model tuned = model;
         List<Example> unused = uncorrected;
-        if (model.removesUnrelated()) {
+        if (ModelImpl.of(model).removesUnrelated()) {
             UnrelatedFit fit = new UnrelatedFit(model, articles, storyFloor);
             tuned = fit.fit();
             unused = uncorrected.stream().filter(fit::leavesOut).toList();

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.TopicModel;
 import org.parasift.features.internal.page.Page;
@@ -61,7 +62,8 @@ record TopicFit(Model model, String description) {
         // A new filter reads only English, so it must not replace one that serves the other articles.
         boolean isMostlyEnglish = 2 * (on.size() + off.size()) > articles.size();
         if (isMostlyEnglish && on.size() >= MIN_ARTICLES && off.size() >= found + MIN_ARTICLES) {
-            Tokenizer tokenizer = base.recipe().compile(base.knowledge()).tokenizer();
+            Tokenizer tokenizer =
+                    base.recipe().compile(ModelImpl.of(base).knowledge()).tokenizer();
             List<TopicModel> folds = IntStream.range(0, FOLDS)
                     .mapToObj(fold -> fit(without(on, fold), without(off, fold), tokenizer))
                     .toList();
@@ -72,8 +74,10 @@ record TopicFit(Model model, String description) {
                     .count();
             if (own >= found + MIN_ARTICLES && 2 * own >= off.size()) {
                 return new TopicFit(
-                        base.withTopicModel(
-                                fit(on, off, tokenizer).withThreshold(threshold).named("your topic")),
+                        ModelImpl.of(base)
+                                .withTopicModel(fit(on, off, tokenizer)
+                                        .withThreshold(threshold)
+                                        .named("your topic")),
                         TopicSetting.LEARNED + " from " + on.size() + " on-topic and " + off.size()
                                 + " off-topic articles"
                                 + (on.size() + off.size() < articles.size()

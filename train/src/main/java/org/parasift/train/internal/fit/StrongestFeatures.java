@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
@@ -96,31 +97,31 @@ public final class StrongestFeatures {
 
     /** Returns the keys of the highest-weighted nameable features of each label. */
     static Set<Long> keys(Model model, LongPredicate nameable) {
-        int[] rows = IntStream.range(0, model.size())
-                .filter(row -> nameable.test(model.key(row)))
+        int[] rows = IntStream.range(0, ModelImpl.of(model).size())
+                .filter(row -> nameable.test(ModelImpl.of(model).key(row)))
                 .toArray();
         return IntStream.range(0, model.labels().size())
                 .parallel()
                 .boxed()
                 .flatMap(label -> strongest(model, rows, label).stream())
-                .map(model::key)
+                .map(ModelImpl.of(model)::key)
                 .collect(Collectors.toSet());
     }
 
     /** Returns those of some rows of the model that have the highest weights for a label. */
     private static Collection<Integer> strongest(Model model, int[] rows, int label) {
         // A min-heap by weight; in a tie, the later row is evicted first.
-        PriorityQueue<Integer> strongest =
-                new PriorityQueue<>(Comparator.comparingDouble((Integer row) -> model.weight(row, label))
+        PriorityQueue<Integer> strongest = new PriorityQueue<>(
+                Comparator.comparingDouble((Integer row) -> ModelImpl.of(model).weight(row, label))
                         .thenComparing(Comparator.reverseOrder()));
         double least = Double.NEGATIVE_INFINITY;
         for (int row : rows) {
-            if (strongest.size() < STRONGEST || model.weight(row, label) > least) {
+            if (strongest.size() < STRONGEST || ModelImpl.of(model).weight(row, label) > least) {
                 strongest.add(row);
                 if (strongest.size() > STRONGEST) {
                     strongest.remove();
                 }
-                least = model.weight(strongest.element(), label);
+                least = ModelImpl.of(model).weight(strongest.element(), label);
             }
         }
         return strongest;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.Template;
 import org.parasift.classify.TopicModel;
 import org.parasift.train.internal.html.Html;
@@ -83,7 +84,7 @@ public final class CleaningReport {
 
     /** Returns the values of the page with its controls, or empty if there is nothing to correct. */
     private Optional<View> interactiveView(Model model, RerunCommand command) {
-        Optional<TopicModel> filter = model.topicModel().filter(any -> model.judgesSubject());
+        Optional<TopicModel> filter = ModelImpl.of(model).topicModel().filter(any -> model.judgesSubject());
         boolean hasLists = !doubts.isEmpty() || (filter.isPresent() && topic.hasLists());
         boolean showsTopic = filter.isPresent() && (topic.hasChart() || topic.notChecked() > 0);
         if (!hasLists && !showsTopic && removals.isEmpty()) {

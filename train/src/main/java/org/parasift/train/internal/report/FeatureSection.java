@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** The highest weights of a linear model, or the most important features of trees. */
@@ -12,7 +12,7 @@ record FeatureSection(ReportData report) {
     private static final int STRONGEST = 15;
 
     View view() {
-        Model model = report.model();
+        ModelImpl model = ModelImpl.of(report.model());
         if (model.trees().isPresent() && !report.findings().influences(1).isEmpty()) {
             return influences();
         }
@@ -44,7 +44,9 @@ record FeatureSection(ReportData report) {
     }
 
     private String name(int row) {
-        return report.model().names().getOrDefault(report.model().key(row), "");
+        return ModelImpl.of(report.model())
+                .names()
+                .getOrDefault(ModelImpl.of(report.model()).key(row), "");
     }
 
     private View influences() {

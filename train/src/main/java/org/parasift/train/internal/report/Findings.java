@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.train.corpus.Corpus;
@@ -85,7 +86,9 @@ public final class Findings {
                         new Explanation(why.verdict(), why.label(), why.output(), why.score(), why.strongest(REASONS)));
             }
         }
-        for (int i = 0; model.trees().isPresent() && i < fold.size(); i += Math.max(1, fold.size() / SAMPLE)) {
+        for (int i = 0;
+                ModelImpl.of(model).trees().isPresent() && i < fold.size();
+                i += Math.max(1, fold.size() / SAMPLE)) {
             Example row = fold.get(i).example();
             addInfluences(row.configure(classifier).explain(row.article(), row.paragraph()));
         }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
@@ -23,7 +24,8 @@ public final class MainLanguage {
 
     /** Returns the most frequent language, or {@link LanguageDetector#UNKNOWN} if that of nearly all examples is unknown. */
     public static String of(List<TopicArticle> articles, Model news) {
-        ParagraphClassifier classifier = ParagraphClassifier.of(news.withTopicModel(ENGLISH_ONLY));
+        ParagraphClassifier classifier =
+                ParagraphClassifier.of(ModelImpl.of(news).withTopicModel(ENGLISH_ONLY));
         Map<String, Long> counts = articles.stream()
                 .map(article -> language(classifier, article.title() + "\n" + article.text()))
                 .collect(Collectors.groupingBy(language -> language, TreeMap::new, Collectors.counting()));

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
@@ -114,7 +115,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         manifest.put("topic.sha256", sha256(listing));
         TopicModel topic =
                 TopicTraining.fit(name, stories, language, vectors, seed).withThresholds(threshold(scored, -1), EVEN);
-        Model model = base.withManifest(manifest).withTopicModel(topic).withGolden(Fitter.GOLDEN);
+        Model model =
+                ModelImpl.of(base).withManifest(manifest).withTopicModel(topic).withGolden(Fitter.GOLDEN);
         List<String> warnings = new ArrayList<>(languageWarning(topic).stream().toList());
         if (!topic.languages().isEmpty()) {
             warnings.addAll(warnings(scored, onTopic, kept, dropped));
@@ -157,7 +159,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
     private List<Scored> score(
             Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples, String language) {
         TopicModel model = TopicTraining.fit(name, select(stories, split.train(fold)), language, vectors, seed);
-        ParagraphClassifier classifier = ParagraphClassifier.of(base.withTopicModel(model));
+        ParagraphClassifier classifier =
+                ParagraphClassifier.of(ModelImpl.of(base).withTopicModel(model));
         List<Scored> scored = new ArrayList<>();
         for (TopicExample example : select(examples, split.test(fold))) {
             Topic topic = example.configure(classifier).topic(example.article()).orElseThrow();

@@ -2,6 +2,7 @@ package org.parasift.train.internal.tuning;
 
 import java.util.Optional;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 
 /** Refuses to learn with a news model that scores text with trees. Such models still clean, but nothing trains them. */
 public final class OldTreeModels {
@@ -13,7 +14,9 @@ public final class OldTreeModels {
 
     /** Returns why nothing can be learned with a model, if it is an old tree model. */
     public static Optional<String> refusal(Model model) {
-        boolean isOld = model.trees().isPresent() && model.labels().size() == 2 && !model.canBeFineTuned();
+        boolean isOld = ModelImpl.of(model).trees().isPresent()
+                && model.labels().size() == 2
+                && !ModelImpl.of(model).canBeFineTuned();
         return isOld ? Optional.of(REFUSAL) : Optional.empty();
     }
 

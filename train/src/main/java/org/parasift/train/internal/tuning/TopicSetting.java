@@ -1,6 +1,7 @@
 package org.parasift.train.internal.tuning;
 
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 
 /** Switches the topic filter of two models alike. A filter that drops whole articles would otherwise decide their comparison. */
 public final class TopicSetting {
@@ -28,6 +29,11 @@ public final class TopicSetting {
             return fold.anySubject();
         }
         // A learned filter has seen the fold's test articles. Trees of early releases have no separate topic model.
-        return keepsFilter(all) ? all.topicModel().map(fold::withTopicModel).orElse(fold) : fold;
+        return keepsFilter(all)
+                ? ModelImpl.of(all)
+                        .topicModel()
+                        .<Model>map(ModelImpl.of(fold)::withTopicModel)
+                        .orElse(fold)
+                : fold;
     }
 }

@@ -16,6 +16,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
@@ -99,7 +100,7 @@ class AdaptationTest {
     @Test
     void unlabelledArticlesSupplyTemplatesButNoWeights() {
         Adaptation adapted = adapt(model(), WITH_FOOTER, Corpus.EMPTY, 1);
-        assertThat(adapted.model().fineTuning()).isEmpty();
+        assertThat(ModelImpl.of(adapted.model()).fineTuning()).isEmpty();
         assertThat(adapted.recurring()).isEqualTo(20);
         assertThat(decisions(adapted.model(), WITH_FOOTER.get(0))).containsExactly(Decision.KEEP, Decision.DROP);
     }
@@ -167,7 +168,7 @@ class AdaptationTest {
 
     @Test
     void aLinearModelCannotBeAdapted() {
-        Model linear = Model.linear(
+        Model linear = ModelImpl.linear(
                 FeatureRecipe.texts(),
                 List.of("on-topic", "spam"),
                 Link.SOFTMAX,

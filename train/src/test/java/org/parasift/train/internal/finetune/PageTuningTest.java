@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
@@ -81,10 +82,9 @@ class PageTuningTest {
 
     @Test
     void correctionOfAnEarlierReleaseLeavesTheMarkupModelAlone() {
-        Model earlier = ParagraphClassifier.builtIn()
-                .model()
+        ModelImpl earlier = ModelImpl.of(ParagraphClassifier.builtIn().model())
                 .keepUnrelated()
-                .fineTuned(taught.fineTuning().orElseThrow());
+                .fineTuned(ModelImpl.of(taught).fineTuning().orElseThrow());
 
         assertThat(earlier.usesMarkup()).isFalse();
         assertThat(kept(earlier.withBuiltInMarkup(), NOTICE)).contains(NOTICE).doesNotContain(CREDIT);

@@ -161,7 +161,7 @@ class SingleTextFitTest {
 
     @Test
     void untaughtLanguageIsDroppedOnlyIfTheBuiltInModelSupportsIt() {
-        ParagraphClassifier classifier = ParagraphClassifier.of(taught.model().with(DecisionPolicy.STANDARD));
+        ParagraphClassifier classifier = ParagraphClassifier.of(taught.model().withPolicy(DecisionPolicy.STANDARD));
         Verdict russian = classifier.classifyText("Скидки до 70% на зимнюю обувь только до конца недели.");
         Verdict korean = classifier.classifyText("지금 주문하시면 겨울 신발 70% 할인에 무료 배송 혜택까지 드립니다.");
 
