@@ -1,5 +1,6 @@
 package org.parasift.cli.output;
 
+import org.parasift.classify.ModelImpl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +147,7 @@ public final class TrainingText {
     /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
     public static String nextCommand(Outcome.SingleLabel result, Path file, List<String> options) {
         String first = nextCommand(commandFor(result), file, options);
-        boolean alsoCleans = result.corpus().plain() && result.model().link() == Link.EITHER;
+        boolean alsoCleans = result.corpus().plain() && ModelImpl.of(result.model()).link() == Link.EITHER;
         return alsoCleans ? first + nextCommand("clean", file) : first;
     }
 
@@ -169,11 +170,11 @@ public final class TrainingText {
     }
 
     private static String size(Model model) {
-        String features = NumberFormats.count(model.size(), "feature");
-        String tuned = model.fineTuning().isPresent() ? ", " + features + " fine-tuned" : "";
-        return model.trees()
+        String features = NumberFormats.count(ModelImpl.of(model).size(), "feature");
+        String tuned = ModelImpl.of(model).fineTuning().isPresent() ? ", " + features + " fine-tuned" : "";
+        return ModelImpl.of(model).trees()
                 .map(trees -> NumberFormats.count(trees.size(), "tree") + tuned)
-                .orElse(model.canBeFineTuned() ? "a network" + tuned : features);
+                .orElse(ModelImpl.of(model).canBeFineTuned() ? "a network" + tuned : features);
     }
 
     /** Lists the compared settings and marks the chosen ones. */

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
 import org.parasift.classify.Trees;
@@ -173,7 +174,7 @@ final class BoostedTrainer {
             Label label = trained.getOutputIDInfo().getOutput(tree % labels.size());
             builder.tree(labels.indexOf(label.getLabel()), renumbered(roots.get(tree), used));
         }
-        return Model.trees(exported, labels, Link.SOFTMAX, builder.build(), Knowledge.NONE);
+        return ModelImpl.trees(exported, labels, Link.SOFTMAX, builder.build(), Knowledge.NONE);
     }
 
     /** Returns the features that a tree splits on. */

@@ -1,5 +1,6 @@
 package org.parasift.train.internal.scratch;
 
+import org.parasift.classify.ModelImpl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -63,7 +64,7 @@ public record LinearTraining(
         // The final fit is independent of the folds, so it uses the core that the last fold leaves idle.
         ForkJoinTask<Model> onAll = ForkJoinTask.adapt(() -> {
             Model model = rows.fit(trainer, options.seed());
-            return model.withNames(rows.names(model));
+            return ModelImpl.of(model).withNames(rows.names(model));
         });
         int last = folds - 1;
         IntConsumer begins = fold -> {
@@ -87,7 +88,7 @@ public record LinearTraining(
         if (options.maxFeatures() > 0) {
             manifest.put("compact", Integer.toString(options.maxFeatures()));
         }
-        Model model = compact(onAll.join().with(chosen.calibration())).withGolden(Fitter.GOLDEN);
+        Model model = ModelImpl.of(compact(ModelImpl.of(onAll.join()).with(chosen.calibration()))).withGolden(Fitter.GOLDEN);
         manifest.putAll(rows.provenance(trainer));
         model = withDropRule(thresholds.applyTo(model.withManifest(manifest)), thresholds, labels);
         progress.step("writing", steps - 1, steps);
@@ -102,7 +103,7 @@ public record LinearTraining(
         int spam = model.labels().indexOf(policy.dropLabel());
         Model ruled = spam < 0
                 ? model
-                : model.with(new DecisionPolicy(
+                : model.withPolicy(new DecisionPolicy(
                         policy.dropLabel(),
                         policy.review(),
                         thresholds.thresholds().dropThreshold(spam)));
@@ -142,7 +143,7 @@ public record LinearTraining(
     }
 
     private Model compact(Model model) {
-        return options.maxFeatures() > 0 ? model.compact(options.maxFeatures()) : model;
+        return options.maxFeatures() > 0 ? ModelImpl.of(model).compact(options.maxFeatures()) : model;
     }
 
     private CalibrationChoice calibrate(List<List<Prediction>> heldOut) {

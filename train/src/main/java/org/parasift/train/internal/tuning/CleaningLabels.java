@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.train.corpus.Corpus;
@@ -38,8 +39,8 @@ public record CleaningLabels(LabelNames names) {
 
     /** Returns whether a model is one of news, whose two labels are story and spam under any names. */
     public static boolean applyTo(Model model) {
-        boolean hasOneScore = model.canBeFineTuned()
-                || (model.trees().isPresent() && model.labels().size() == 2);
+        boolean hasOneScore = ModelImpl.of(model).canBeFineTuned()
+                || (ModelImpl.of(model).trees().isPresent() && model.labels().size() == 2);
         return hasOneScore && STANDARD.named(model).labels().get(1).equals(STANDARD.spam());
     }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Trees.Node.Leaf;
@@ -340,7 +341,7 @@ class ReportTest {
         Trees trees = Trees.builder(columns, new double[] {0})
                 .tree(0, new Split(columns.indexOf("shape:chars"), 60, true, new Leaf(1, 40), new Leaf(-2, 60)))
                 .build();
-        return Model.trees(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees, Knowledge.NONE);
+        return ModelImpl.trees(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees, Knowledge.NONE);
     }
 
     @Test
@@ -350,7 +351,7 @@ class ReportTest {
         long spam = even.evaluation().scores().count("spam", "spam");
         assertThat(spam).isPositive();
         // logistic(1) is 0.73: all that is short would be called spam and is only to be reviewed.
-        Report careful = evaluated(trees().with(new DecisionPolicy("spam", 0.6, 0.9)));
+        Report careful = evaluated(trees().withPolicy(new DecisionPolicy("spam", 0.6, 0.9)));
         assertThat(careful.html())
                 .contains(
                         "the model (drop threshold 0.9, review threshold 0.6) removes 0.0% of the spam and 0.0%",

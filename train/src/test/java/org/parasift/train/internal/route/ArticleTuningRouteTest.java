@@ -2,6 +2,7 @@ package org.parasift.train.internal.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.parasift.classify.ModelImpl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ class ArticleTuningRouteTest {
         Page page = new Page();
         page.open("treaty", Tokenizer.standard());
         long[] key = {new ArticleWords().count(page, "").key(0)};
-        return HandSetNetwork.droppingShortLines(recipe)
+        return ModelImpl.of(HandSetNetwork.droppingShortLines(recipe))
                 .withTopicModel(TopicModel.of(-5, key, new double[] {100}, Idf.of(key, new float[] {1}), 0.5, 0.5));
     }
 
@@ -193,7 +194,7 @@ class ArticleTuningRouteTest {
                         .recall())
                 .isEqualTo(0.5);
         assertThat(model.manifest().get("provenance.trainer")).startsWith("org.tribuo.");
-        assertThat(model.names().values()).contains("word:mug");
+        assertThat(ModelImpl.of(model).names().values()).contains("word:mug");
 
         byte[] first = Files.readAllBytes(folder.resolve("m.psm"));
         run(base(), corpus(labelled(POLITICS, 0, 8, true)));
@@ -202,14 +203,14 @@ class ArticleTuningRouteTest {
 
     @Test
     void denseFeaturesAreLearnedFromManyArticles() {
-        Model strict = base().with(new DecisionPolicy("spam", 0.2, 0.75));
+        Model strict = base().withPolicy(new DecisionPolicy("spam", 0.2, 0.75));
         Model model = new FineTuner(strict, 1).fit(corpus(labelled(POLITICS, 0, 300, true)));
         assertThat(model.policy().drop()).isEqualTo(0.5);
         assertThat(new FineTuner(strict, 1)
                         .fit(corpus(labelled(POLITICS, 0, 9, true)))
                         .policy())
                 .isEqualTo(strict.policy());
-        assertThat(model.names().values()).anyMatch(name -> name.startsWith("shape:"));
+        assertThat(ModelImpl.of(model).names().values()).anyMatch(name -> name.startsWith("shape:"));
         assertThat(decisions(model, POLITICS))
                 .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);
     }
@@ -285,6 +286,6 @@ class ArticleTuningRouteTest {
         }
         Outcome.FineTuning result = run(base().keepOtherLanguages(), corpus(rows.stream()));
         assertThat(result.selection().reason()).contains("language");
-        assertThat(result.model().canBeFineTuned()).isFalse();
+        assertThat(ModelImpl.of(result.model()).canBeFineTuned()).isFalse();
     }
 }

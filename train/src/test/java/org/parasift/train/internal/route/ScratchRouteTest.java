@@ -3,6 +3,7 @@ package org.parasift.train.internal.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.parasift.classify.ModelImpl;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -90,7 +91,7 @@ class ScratchRouteTest {
         assertThat(ModelFile.read(files.model()).manifest())
                 .containsAllEntriesOf(new ObjectMapper()
                         .convertValue(manifest, new com.fasterxml.jackson.core.type.TypeReference<>() {}));
-        assertThat(ModelFile.read(files.model()).names()).isNotEmpty();
+        assertThat(ModelImpl.of(ModelFile.read(files.model())).names()).isNotEmpty();
     }
 
     @Test
@@ -128,9 +129,9 @@ class ScratchRouteTest {
         Evaluation again = Evaluation.of(reloaded(result), CorpusReader.read(csv, columns, false));
         assertThat(again.scores().accuracy()).isEqualTo(1);
         Outcome.SingleLabel compact = Runs.train(data, options.maxFeatures(20), Progress.NONE);
-        assertThat(compact.model().size()).isEqualTo(20);
+        assertThat(ModelImpl.of(compact.model()).size()).isEqualTo(20);
         assertThat(compact.evaluation().scores().accuracy()).isEqualTo(1);
-        assertThat(reloaded(compact).model().names()).isNotEmpty();
+        assertThat(ModelImpl.of(reloaded(compact).model()).names()).isNotEmpty();
     }
 
     @Test
