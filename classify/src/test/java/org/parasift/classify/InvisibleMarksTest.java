@@ -12,7 +12,7 @@ import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.token.TokenizedArticle;
+import org.parasift.token.internal.TokenizedArticle;
 
 /** Invisible characters do not change predictions. */
 class InvisibleMarksTest {

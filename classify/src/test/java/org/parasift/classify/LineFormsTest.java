@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.internal.text.lines.LineForm;
 import org.parasift.classify.internal.text.lines.LineForms;
 import org.parasift.text.Article;
-import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;
+import org.parasift.text.internal.MarkdownText;
 
 class LineFormsTest {
     private static final String PROSE =

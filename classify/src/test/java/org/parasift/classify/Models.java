@@ -16,7 +16,7 @@ import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.features.internal.sparse.Idf;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
-import org.parasift.token.TokenizedArticle;
+import org.parasift.token.internal.TokenizedArticle;
 
 /** Small models for tests. */
 final class Models {

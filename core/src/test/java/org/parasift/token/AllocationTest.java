@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.token.internal.TokenizedArticle;
 
 /** Covers every input type and a range of texts. */
 @Tag("slow")

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.token.internal.TokenizedArticle;
 
 /**
  * Compares all fast paths with the reference tokenizer. Configure with -Dparasift.differential=N and -Dparasift.seed=N.

@@ -13,9 +13,9 @@ import org.parasift.bench.text.BenchText;
 import org.parasift.text.Article;
 import org.parasift.token.Token;
 import org.parasift.token.TokenCursor;
-import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
+import org.parasift.token.internal.TokenizedArticle;
 
 /** How fast is each form of the token API on the same English text? */
 @State(Scope.Thread)

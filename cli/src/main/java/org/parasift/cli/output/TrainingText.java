@@ -1,6 +1,5 @@
 package org.parasift.cli.output;
 
-import org.parasift.classify.ModelImpl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
@@ -147,7 +147,8 @@ public final class TrainingText {
     /** Returns the line that suggests how to use the model of a run, with the options for reading the input. */
     public static String nextCommand(Outcome.SingleLabel result, Path file, List<String> options) {
         String first = nextCommand(commandFor(result), file, options);
-        boolean alsoCleans = result.corpus().plain() && ModelImpl.of(result.model()).link() == Link.EITHER;
+        boolean alsoCleans =
+                result.corpus().plain() && ModelImpl.of(result.model()).link() == Link.EITHER;
         return alsoCleans ? first + nextCommand("clean", file) : first;
     }
 
@@ -172,7 +173,8 @@ public final class TrainingText {
     private static String size(Model model) {
         String features = NumberFormats.count(ModelImpl.of(model).size(), "feature");
         String tuned = ModelImpl.of(model).fineTuning().isPresent() ? ", " + features + " fine-tuned" : "";
-        return ModelImpl.of(model).trees()
+        return ModelImpl.of(model)
+                .trees()
                 .map(trees -> NumberFormats.count(trees.size(), "tree") + tuned)
                 .orElse(ModelImpl.of(model).canBeFineTuned() ? "a network" + tuned : features);
     }

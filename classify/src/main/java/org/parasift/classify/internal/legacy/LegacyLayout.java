@@ -7,8 +7,8 @@ import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForms;
 import org.parasift.classify.internal.text.lines.WrappedLines;
 import org.parasift.text.Article;
-import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;
+import org.parasift.text.internal.MarkdownText;
 
 /** Prepares articles for models of format versions 1 and 2. */
 public final class LegacyLayout {

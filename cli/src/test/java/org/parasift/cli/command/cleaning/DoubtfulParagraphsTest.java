@@ -28,7 +28,7 @@ import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.text.Article;
-import org.parasift.token.TokenizedArticle;
+import org.parasift.token.internal.TokenizedArticle;
 
 /** Tests how {@code clean} shows its doubts, with a model whose scores are fixed and whose drop label is not spam. */
 class DoubtfulParagraphsTest {

@@ -32,7 +32,11 @@ class ModularTrainingTest {
     void trainIsOnTheClassPath() throws Exception {
         assertEquals(
                 expected("null"),
-                run("core|features|classify", "requires org.parasift.classify;", "--add-reads", "consumer=ALL-UNNAMED"));
+                run(
+                        "core|features|classify",
+                        "requires org.parasift.classify;",
+                        "--add-reads",
+                        "consumer=ALL-UNNAMED"));
     }
 
     private static List<String> expected(String trainModule) {
@@ -43,12 +47,13 @@ class ModularTrainingTest {
                 "trained [on-topic, spam]",
                 "single-label true",
                 "multi-label true",
-                "adapted [on-topic, spam]");
+                "evaluated true");
     }
 
     /** Returns the program's output; {@code modules} is a pattern for the jars on the module path. */
     private List<String> run(String modules, String requires, String... options) throws Exception {
-        Map<Boolean, String> paths = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        Map<Boolean, String> paths = Stream.of(
+                        System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> entry.endsWith(".jar"))
                 .collect(Collectors.partitioningBy(
                         jar -> new File(jar).getName().matches("parasift-(" + modules + ")-.*"),
@@ -59,12 +64,19 @@ class ModularTrainingTest {
         Files.writeString(folder.resolve("module-info.java"), "module consumer { " + requires + " }");
         Files.copy(PROGRAM, folder.resolve("Main.java"));
         tool("javac", common, "-proc:none", "-d", "classes", "module-info.java", "Main.java");
-        return tool("java", common, "-XX:TieredStopAtLevel=1", "-m", "consumer/consumer.Main", System.getProperty("parasift.root"));
+        return tool(
+                "java",
+                common,
+                "-XX:TieredStopAtLevel=1",
+                "-m",
+                "consumer/consumer.Main",
+                System.getProperty("parasift.root"));
     }
 
     private List<String> tool(String name, List<String> common, String... arguments)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", name).toString()));
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", name).toString()));
         command.addAll(common);
         command.addAll(List.of(arguments));
         Path output = folder.resolve("output"); // the time limit cannot interrupt a read from a pipe

@@ -5,15 +5,12 @@ import java.nio.file.Path;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.ArticleIO;
-import org.parasift.text.ParagraphSplitter;
-import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.Training;
 import org.parasift.train.TrainingResult;
-import org.parasift.train.adapt.Adaptation;
-import org.parasift.train.adapt.SiteAdapter;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.eval.Evaluation;
 
 /** Tokenizes, cleans and trains. The argument is Parasift's project folder, and models go to the working directory. */
 public final class Main {
@@ -23,9 +20,8 @@ public final class Main {
         System.out.println("modules " + Main.class.getModule().getName() + " "
                 + Training.class.getModule().getName());
 
-        TokenizedArticle tokens =
-                TokenizedArticle.of(ParagraphSplitter.split("a", "Talks resume"), Tokenizer.standard());
-        System.out.println("tokens " + tokens.end(0));
+        System.out.println(
+                "tokens " + Tokenizer.standard().tokenize("Talks resume").size());
 
         String story = "Negotiators met in Geneva to discuss a ceasefire.";
         String text = ArticleIO.fromHtml("<p>" + story + "</p><p>Share this article</p>")
@@ -46,8 +42,8 @@ public final class Main {
         System.out.println("multi-label " + tags.multiLabelClassifier().labels().contains("economy"));
 
         Corpus corpus = CorpusReader.readSeeds(seeds);
-        SiteAdapter site = new SiteAdapter(ParagraphClassifier.builtIn().model(), corpus.articles());
-        Adaptation adapted = Adaptation.of(site, corpus, 1);
-        System.out.println("adapted " + adapted.model().labels());
+        double accuracy =
+                Evaluation.of(ParagraphClassifier.builtIn(), corpus).scores().accuracy();
+        System.out.println("evaluated " + (accuracy > 0.9));
     }
 }

@@ -20,8 +20,8 @@ import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.features.internal.text.LineCounts;
 import org.parasift.features.internal.text.WordTable;
-import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
+import org.parasift.token.internal.TokenizedArticle;
 
 /**
  * Extracts the features of paragraphs as a {@link FeatureRecipe} specifies. Immutable and thread-safe, but each thread

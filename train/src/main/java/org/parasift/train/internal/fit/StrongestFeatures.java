@@ -20,7 +20,7 @@ import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
 import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.token.TokenizedArticle;
+import org.parasift.token.internal.TokenizedArticle;
 import org.parasift.train.corpus.Example;
 
 /**

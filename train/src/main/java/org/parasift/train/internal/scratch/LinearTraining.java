@@ -1,6 +1,5 @@
 package org.parasift.train.internal.scratch;
 
-import org.parasift.classify.ModelImpl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -10,6 +9,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelImpl;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -88,7 +88,8 @@ public record LinearTraining(
         if (options.maxFeatures() > 0) {
             manifest.put("compact", Integer.toString(options.maxFeatures()));
         }
-        Model model = ModelImpl.of(compact(ModelImpl.of(onAll.join()).with(chosen.calibration()))).withGolden(Fitter.GOLDEN);
+        Model model = ModelImpl.of(compact(ModelImpl.of(onAll.join()).with(chosen.calibration())))
+                .withGolden(Fitter.GOLDEN);
         manifest.putAll(rows.provenance(trainer));
         model = withDropRule(thresholds.applyTo(model.withManifest(manifest)), thresholds, labels);
         progress.step("writing", steps - 1, steps);

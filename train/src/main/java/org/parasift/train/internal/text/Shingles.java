@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.parasift.text.Article;
-import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
+import org.parasift.token.internal.TokenizedArticle;
 
 /**
  * Computes the shingles that identify copies of an article: a hash of every run of {@value #WORDS} words inside a

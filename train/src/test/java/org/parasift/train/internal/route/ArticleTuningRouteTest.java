@@ -2,7 +2,6 @@ package org.parasift.train.internal.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.parasift.classify.ModelImpl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.Verdict;

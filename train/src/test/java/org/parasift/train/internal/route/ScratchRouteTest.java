@@ -3,7 +3,6 @@ package org.parasift.train.internal.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.parasift.classify.ModelImpl;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.Runs;
 import org.parasift.train.corpus.CorpusReader;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.parasift.text.Article;
-import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.text.internal.MarkdownText;
 import org.parasift.token.Tokenizer;
 
 /** An article as a news model reads it: without Markdown syntax, and with broken lines joined into paragraphs. */

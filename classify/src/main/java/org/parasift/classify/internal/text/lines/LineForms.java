@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.parasift.text.Article;
-import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;
+import org.parasift.text.internal.MarkdownText;
 import org.parasift.token.Tokenizer;
 
 /** Detects the {@link LineForm} of each line in an article, using neighbouring lines where required. */

@@ -1,7 +1,10 @@
-package org.parasift.text;
+package org.parasift.text.internal;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
 
 /** Removing Markdown syntax keeps every paragraph and only deletes characters. */
 class MarkdownFuzzTest {

@@ -1,9 +1,11 @@
-package org.parasift.token;
+package org.parasift.token.internal;
 
 import java.util.Arrays;
 import java.util.List;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
+import org.parasift.token.Tokenizer;
+import org.parasift.token.Tokens;
 
 /**
  * An article with the tokens of all its paragraphs. Each paragraph gets the tokens it would get on its own, although

@@ -1,4 +1,4 @@
-package org.parasift.text;
+package org.parasift.text.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
 
 class MarkdownTextTest {
     @ParameterizedTest

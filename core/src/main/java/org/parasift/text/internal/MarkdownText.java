@@ -1,8 +1,11 @@
-package org.parasift.text;
+package org.parasift.text.internal;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
 
 /**
  * Removes Markdown syntax, leaving the text of links, the descriptions of images and the words of headings and
