@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ExportedHeader.KeptLines;
 import org.parasift.classify.ParagraphClassifier.Dropped;
 import org.parasift.classify.Predictions.Entry;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.text.cut.ParagraphCuts;
 import org.parasift.classify.internal.text.cut.SegmentCuts;
 import org.parasift.text.Article;

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param verdict the prediction
  * @param label the label that positive contributions support
- * @param output the zero-based index of the explained score; with {@link Link#EITHER}, the highest score
+ * @param output the zero-based index of the explained score; with {@code Link.EITHER}, the highest score
  * @param score the score before the link function and calibration
  * @param reasons the contributions, starting with the bias; summed in this order, they equal the score
  */

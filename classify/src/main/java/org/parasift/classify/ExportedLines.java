@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.parasift.classify.ExportedHeader.RuledLine;
 import org.parasift.classify.PhraseRules.Phrase;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -1,5 +1,7 @@
 package org.parasift.classify;
 
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.Pipeline;
 import org.parasift.classify.internal.pipeline.score.Correction;
 import org.parasift.classify.internal.pipeline.score.SingleTextScorer;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
@@ -10,7 +12,7 @@ import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
 
-/** Receives the inputs that a {@link FineTuning} has at prediction time, in order to fit one. */
+/** Receives the inputs that a {@code FineTuning} has at prediction time, in order to fit one. */
 @FunctionalInterface
 public interface FineTuningInputs {
     /**

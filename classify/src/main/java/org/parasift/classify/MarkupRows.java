@@ -1,13 +1,14 @@
 package org.parasift.classify;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
+import org.parasift.classify.internal.math.tree.Trees;
+import org.parasift.classify.internal.model.TextScores;
 import org.parasift.classify.internal.parts.markup.BlockRows;
 import org.parasift.classify.internal.parts.markup.StoryParts;
 import org.parasift.classify.internal.parts.markup.WordingScore;
 
-/** The feature rows of a page's blocks, for training a {@link MarkupModel}. Immutable and thread-safe. */
+/** The feature rows of a page's blocks, for training a {@code MarkupModel}. Immutable and thread-safe. */
 public final class MarkupRows {
     private final BlockRows rows;
 
@@ -41,7 +42,7 @@ public final class MarkupRows {
      * by scores pooled over blocks with similar markup.
      *
      * @param firstStage trees over the first-stage columns that give the log-odds of spam
-     * @param wording the wording score; see {@link MarkupModel#of(TextScores, Trees, Trees, Map)}
+     * @param wording the wording score; see {@code MarkupModel.of}
      * @return the second-stage rows
      */
     public MarkupRows secondStage(Trees firstStage, TextScores wording) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
+import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageSection;
 import org.parasift.features.internal.encoder.EncoderException;

@@ -10,6 +10,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleAnalysis.Results;
+import org.parasift.classify.internal.format.BuiltIn;
+import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.ModelOptions;
+import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.markup.BlockScores;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
@@ -402,7 +407,7 @@ public final class ParagraphClassifier {
     /**
      * Classifies the segments of an article. A segment is a paragraph, or a part of one if the paragraph lacks line breaks or
      * has boilerplate attached. Only paragraphs that {@link #classify} does not drop are divided, and at least one of their
-     * segments is kept. The blocks of a web page are not divided, and nothing is unless the model has a {@link SegmentModel}.
+     * segments is kept. The blocks of a web page are not divided, and nothing is unless the model has a {@code SegmentModel}.
      *
      * @param article the article
      * @return at least one prediction per paragraph, in text order; each {@link Verdict#paragraph()} has the offsets of the
@@ -435,7 +440,7 @@ public final class ParagraphClassifier {
      * become real ones, and a very long line is split at likely paragraph ends, which include most sentence ends.
      *
      * @param article the article
-     * @return a new article, or the same one if it has no such lines or the model has no {@link SegmentModel}
+     * @return a new article, or the same one if it has no such lines or the model has no {@code SegmentModel}
      */
     public Article restoreLineBreaks(Article article) {
         return analyzers.use(analyzer -> analyzer.restoreLineBreaks(article));

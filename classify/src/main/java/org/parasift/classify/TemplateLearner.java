@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.template.ArticleFilter;
 import org.parasift.classify.internal.parts.template.ArticleLines;
 import org.parasift.classify.internal.parts.template.Candidates;

@@ -6,7 +6,7 @@ import java.util.OptionalDouble;
 /**
  * Reports whether an article is about the model's topic, which is geopolitics for the built-in model.
  *
- * @param status the result of applying the {@linkplain TopicModel topic model's} thresholds
+ * @param status the result of applying the topic model's thresholds
  * @param probability the probability that the article is on-topic; empty if the topic was not checked
  */
 public record Topic(Status status, OptionalDouble probability) {

@@ -50,7 +50,7 @@ public final class WebPage {
         return LostArticles.in(tree, removed);
     }
 
-    PageTree tree() {
+    public PageTree tree() {
         return tree;
     }
 

@@ -3,11 +3,11 @@ package org.parasift.classify;
 import java.lang.reflect.Method;
 
 /** Measures a thread's allocations. Uses reflection because the modules under test do not read java.management. */
-final class Allocation {
+public final class Allocation {
     private Allocation() {}
 
     /** Returns the bytes per run after warm-up, as the best of several tries because the JIT runs concurrently. */
-    static long bytesPerRun(Runnable run) throws ReflectiveOperationException {
+    public static long bytesPerRun(Runnable run) throws ReflectiveOperationException {
         long least = Long.MAX_VALUE;
         for (int attempt = 0; attempt < 8 && least > 0; attempt++) {
             long bytes = bytesOf(() -> {

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 

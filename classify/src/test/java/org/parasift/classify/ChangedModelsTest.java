@@ -16,6 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.model.FineTuning;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TopicModel;
+import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.features.internal.sparse.Idf;
 
 /** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */

@@ -3,6 +3,8 @@ package org.parasift.classify;
 import java.util.Optional;
 import org.parasift.classify.internal.legacy.ContextScorer;
 import org.parasift.classify.internal.legacy.TreeScorer;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.Pipeline;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;

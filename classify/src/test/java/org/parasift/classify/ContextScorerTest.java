@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.text.Article;
 

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.file.ModelSections;
 
 /** Truncated, corrupted or inconsistent files are rejected with a clear message or read with little memory. */
 class DamagedModelFileTest {

@@ -15,7 +15,10 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.format.BuiltIn;
 import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.text.ParagraphSplitter;
 
 /** The built-in model is not validated when it is loaded, and its parts are read on first use. Files are read whole. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.FineTuning;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 
 class DropThresholdTest {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.layout.SourceRange;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.layout.UnitReader;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.ModelImpl;
 
 /** Each test runs with the built-in model's learned identifier and with the rules of stored models. */
 class MixedLanguagesTest {

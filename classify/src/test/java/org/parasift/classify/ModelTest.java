@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 
 class ModelTest {

@@ -5,8 +5,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.parasift.classify.Trees.Node.Leaf;
-import org.parasift.classify.Trees.Node.Split;
+import org.parasift.classify.internal.math.tree.RunSmoothing;
+import org.parasift.classify.internal.math.tree.Trees;
+import org.parasift.classify.internal.math.tree.Trees.Node.Leaf;
+import org.parasift.classify.internal.math.tree.Trees.Node.Split;
+import org.parasift.classify.internal.math.weights.Calibration;
+import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TextScores;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
@@ -19,7 +25,7 @@ import org.parasift.text.Article;
 import org.parasift.token.internal.TokenizedArticle;
 
 /** Small models for tests. */
-final class Models {
+public final class Models {
     private Models() {}
 
     /** Returns one model of every kind, which together use every file section. */
@@ -63,7 +69,7 @@ final class Models {
     }
 
     /** Two labels over articles: repeats and "read more" are spam. */
-    static Model articles() {
+    public static Model articles() {
         return with(
                 FeatureRecipe.articles(), Map.of("repetition:equal", 4.0, "word:read more", 5.0, "word:troops", -0.75));
     }
@@ -82,7 +88,7 @@ final class Models {
     }
 
     /** Three labels over texts, random weights. */
-    static Model threeLabels() {
+    public static Model threeLabels() {
         Random random = new Random(1);
         FeatureRecipe recipe = FeatureRecipe.texts();
         long[] key = keys(recipe, "troops leave iraq", "the troops left on monday", "read more").values().stream()
@@ -94,7 +100,7 @@ final class Models {
     }
 
     /** Two ensembles, either of which can mark a paragraph as spam. */
-    static Model either() {
+    public static Model either() {
         Trees site = ModelImpl.of(trees()).trees().orElseThrow();
         Trees both = Trees.builder(site.columns(), new double[] {-0.5, 0.25})
                 .all(0, site)
@@ -113,7 +119,7 @@ final class Models {
     }
 
     /** Like {@link #either}, with the second ensemble smoothed. */
-    static Model smoothed() {
+    public static Model smoothed() {
         return TreeParts.smoothed(either(), new RunSmoothing(1, 1.5));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.features.internal.page.Page;
 import org.parasift.text.Article;

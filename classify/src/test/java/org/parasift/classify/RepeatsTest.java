@@ -7,6 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 
 class RepeatsTest {
     private static final String ENGLISH = """

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.text.Article;
 
 class SessionTest {

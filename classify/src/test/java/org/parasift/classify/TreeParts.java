@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.internal.legacy.ContextScorer;
 import org.parasift.classify.internal.legacy.TreeScorer;
+import org.parasift.classify.internal.math.tree.RunSmoothing;
+import org.parasift.classify.internal.math.tree.Trees;
+import org.parasift.classify.internal.model.ModelImpl;
 
 /** Gives a tree model the parts that otherwise come only from a stored file. */
 public final class TreeParts {
     private TreeParts() {}
 
-    static Model smoothed(Model model, RunSmoothing smoothing) {
+    public static Model smoothed(Model model, RunSmoothing smoothing) {
         TreeScorer own = (TreeScorer) ModelImpl.of(model).scorer();
         return ModelImpl.of(model).with(new TreeScorer(own.trees(), Optional.of(smoothing), own.second()));
     }

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.unrelated.Evidence;

@@ -26,6 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;

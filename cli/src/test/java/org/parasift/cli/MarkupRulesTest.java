@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
-import org.parasift.classify.FixedRule;
-import org.parasift.classify.MarkupModel;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.io.ArticleIO;
 
 /** Shows the benefit of the rules that change no benchmark page. If a new model no longer needs one, omit the rule. */

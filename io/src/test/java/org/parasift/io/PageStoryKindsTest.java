@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.FixedRule;
-import org.parasift.classify.MarkupModel;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 
 /** Specifies the kinds of story text in web pages that resemble boilerplate and that the built-in model must keep. */
 class PageStoryKindsTest {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Counts the articles that lose most of their text, so that none is lost silently. Not thread-safe. */

@@ -13,8 +13,8 @@ import org.parasift.bench.process.Competitor.Inputs;
 import org.parasift.bench.process.ProcessRun;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 

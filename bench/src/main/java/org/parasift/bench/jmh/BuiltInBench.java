@@ -7,9 +7,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.BenchText;
 import org.parasift.bench.text.NewsText;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.text.Article;
 

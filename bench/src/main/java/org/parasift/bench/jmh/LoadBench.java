@@ -10,7 +10,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 
 /** How fast do Parasift and Tribuo load the same weights from a temporary file? */
 @State(Scope.Thread)

@@ -5,10 +5,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Map;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.ParagraphSplitter;
 

@@ -16,7 +16,7 @@ import org.parasift.builder.measures.LabelledSite;
 import org.parasift.builder.measures.LabelledSite.Label;
 import org.parasift.builder.measures.RemovalCounts;
 import org.parasift.builder.measures.SiteRemovals;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.internal.data.Notices;
 
 /**

@@ -1,7 +1,7 @@
 package org.parasift.builder.segments;
 
 import java.util.SplittableRandom;
-import org.parasift.classify.Trees;
+import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.parts.segmenter.GapModel;
 import org.parasift.classify.internal.parts.segmenter.JoinFeatures;
 import org.parasift.classify.internal.text.lines.Layout;

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.parasift.builder.settings.BuiltInSettings;
-import org.parasift.classify.TopicModel;
+import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.Resources;

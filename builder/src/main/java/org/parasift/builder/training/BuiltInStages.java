@@ -19,9 +19,9 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.builder.topic.GeopoliticsTraining;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.SegmentModel;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.SegmentModel;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.settings.Settings;
 

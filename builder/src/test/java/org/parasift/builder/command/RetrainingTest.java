@@ -24,12 +24,12 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.builder.testing.BuiltInTrainingFiles;
 import org.parasift.builder.testing.Run;
 import org.parasift.builder.training.BuiltInTraining;
-import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.text.Article;
 

@@ -20,8 +20,8 @@ import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.InputException;
 
 class LanguageIdTrainingTest {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.markup.MarkupChoice;
 import picocli.CommandLine.Model.CommandSpec;

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
-import org.parasift.classify.TopicModel;
+import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.io.internal.numerals.NumberFormats;
 

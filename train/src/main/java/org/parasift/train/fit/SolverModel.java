@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.train.internal.solver.LinearFit;
 import org.parasift.train.internal.tribuo.MatrixDataset;
 import org.tribuo.Example;

@@ -18,8 +18,8 @@ import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.builder.topic.GeopoliticsTraining;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
 

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.format;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.Calibration;
+import org.parasift.classify.internal.math.weights.Calibration;
 
 /** Reads and writes the {@code CALI} section of a model file. */
 public final class CalibrationSection {

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
-import org.parasift.classify.FixedRule;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 
 /** Reads and writes the header, tagged sections and checksum that all kinds of model share. */
 public final class ModelContainer {

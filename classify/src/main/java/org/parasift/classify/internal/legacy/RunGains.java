@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.legacy;
 
-import org.parasift.classify.RunSmoothing;
+import org.parasift.classify.internal.math.tree.RunSmoothing;
 
 /** Computes the effect of {@link RunSmoothing}. */
 public final class RunGains {

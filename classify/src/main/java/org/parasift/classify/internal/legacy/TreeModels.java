@@ -2,12 +2,12 @@ package org.parasift.classify.internal.legacy;
 
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.classify.FixedRule;
-import org.parasift.classify.Link;
 import org.parasift.classify.internal.legacy.columns.LayoutColumns;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
-import org.parasift.classify.internal.legacy.pieces.PieceColumns;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.pipeline.score.Generation;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 

@@ -2,10 +2,10 @@ package org.parasift.classify.internal.legacy;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.classify.Link;
-import org.parasift.classify.RunSmoothing;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
 import org.parasift.classify.internal.math.tree.Ensemble;
+import org.parasift.classify.internal.math.tree.RunSmoothing;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;

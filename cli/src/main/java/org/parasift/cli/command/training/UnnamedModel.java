@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.parasift.classify.MarkupModel;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.result.TrainingOutput;
 

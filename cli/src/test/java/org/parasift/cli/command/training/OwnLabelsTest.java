@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.Run;
 
 /** Trains on tables of single texts, and uses the results. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.Run;
 
 class TrainTopicTest {

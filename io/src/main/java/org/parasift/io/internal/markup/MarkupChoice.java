@@ -6,9 +6,9 @@ import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.MarkupModel;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.model.ModelImpl;
 
 /** Specifies how to classify web pages, in a form that Spark can send to its executors. Immutable. */
 public final class MarkupChoice implements Serializable {

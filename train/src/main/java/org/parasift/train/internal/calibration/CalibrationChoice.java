@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.classify.Calibration;
+import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.solver.IsotonicRegression;
 import org.parasift.train.internal.solver.PlattScaling;

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.Calibration;
+import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.train.internal.solver.IsotonicRegression;

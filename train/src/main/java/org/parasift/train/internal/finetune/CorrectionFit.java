@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
-import org.parasift.classify.FineTuning;
+import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.fit.LogisticRegression;
 

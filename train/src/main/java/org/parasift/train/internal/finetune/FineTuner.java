@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.NetworkRows;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -29,7 +29,7 @@ import org.parasift.train.internal.tuning.TopicSetting;
 
 /**
  * Fine-tunes a news model on labelled articles. The network and the calibration stay as they are. A logistic regression
- * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and a second one
+ * learns a {@linkplain org.parasift.classify.internal.model.FineTuning correction} of the spam score, and a second one
  * teaches the remaining labels to the pass for unrelated paragraphs. The topic filter follows the labels: an article whose
  * paragraphs are all labelled spam is off-topic. The drop threshold is selected to keep as much of the labelled story as the
  * base model does. A fine-tuned network classifies web pages with the built-in markup model, and corrects it.

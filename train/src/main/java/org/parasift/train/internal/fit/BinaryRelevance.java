@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Idf;

@@ -14,7 +14,7 @@ import ml.dmlc.xgboost4j.java.Booster;
 import ml.dmlc.xgboost4j.java.DMatrix;
 import ml.dmlc.xgboost4j.java.XGBoost;
 import ml.dmlc.xgboost4j.java.XGBoostError;
-import org.parasift.classify.Trees;
+import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.train.internal.tribuo.XGBoostLibrary;
 
 /**

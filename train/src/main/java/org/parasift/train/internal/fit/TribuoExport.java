@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.SolverModel;
 import org.parasift.train.fit.SolverTrainer;

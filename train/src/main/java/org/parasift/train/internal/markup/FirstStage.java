@@ -2,7 +2,7 @@ package org.parasift.train.internal.markup;
 
 import java.util.List;
 import java.util.Map;
-import org.parasift.classify.Trees;
+import org.parasift.classify.internal.math.tree.Trees;
 
 /**
  * The trained first stage of a markup model: one ensemble for each half of the sites.

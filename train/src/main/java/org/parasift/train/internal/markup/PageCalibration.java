@@ -3,8 +3,8 @@ package org.parasift.train.internal.markup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.parasift.classify.Calibration;
-import org.parasift.classify.Trees;
+import org.parasift.classify.internal.math.tree.Trees;
+import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.train.internal.solver.PlattScaling;
 
 /** Calibrates the second stage of a markup model by Platt scaling, from scores on sites that it has not seen. */

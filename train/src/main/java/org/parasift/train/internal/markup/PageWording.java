@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.parasift.classify.TextScores;
+import org.parasift.classify.internal.model.TextScores;
 import org.parasift.classify.internal.parts.markup.FirstStageScore;
 import org.parasift.classify.internal.parts.markup.WordingScore;
 import org.parasift.train.corpus.Example;

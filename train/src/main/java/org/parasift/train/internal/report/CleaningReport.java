@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelImpl;
 import org.parasift.classify.Template;
-import org.parasift.classify.TopicModel;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.train.internal.html.Html;
 
 /**

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** The highest weights of a linear model, or the most important features of trees. */

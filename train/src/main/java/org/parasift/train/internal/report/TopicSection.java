@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Topic;
-import org.parasift.classify.TopicModel;
+import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** The part of the cleaning report for checking the topic filter: a histogram, other thresholds and the closest calls. */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.Calibration;
+import org.parasift.classify.internal.math.weights.Calibration;
 
 /**
  * Calibrates probabilities by isotonic regression, using the pool-adjacent-violators algorithm (Ayer et al., 1955;

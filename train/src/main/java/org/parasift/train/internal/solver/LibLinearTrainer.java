@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 
 /** Trains with LibLinear itself. It is slower than {@link OneVsRest}, and is used if that does not converge. */
 public final class LibLinearTrainer {

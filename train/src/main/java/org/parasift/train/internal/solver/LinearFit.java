@@ -1,7 +1,7 @@
 package org.parasift.train.internal.solver;
 
 import java.util.Arrays;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 
 /**
  * A trained linear model. Scores are {@code bias + sum of value * weight}, and the link gives probabilities. The weights

@@ -2,7 +2,7 @@ package org.parasift.train.internal.solver;
 
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 
 /**
  * Trains multinomial logistic regression by stochastic gradient descent with AdaGrad. It takes the same steps as Tribuo's trainer

@@ -1,6 +1,6 @@
 package org.parasift.train.internal.solver;
 
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 
 /**
  * Trains multinomial naive Bayes with uniform priors, as Tribuo does. A feature's weight is the logarithm of its smoothed frequency

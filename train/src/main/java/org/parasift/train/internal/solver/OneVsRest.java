@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 
 /**
  * Solves LibLinear's one-vs-rest problems with a {@link DualSolver} per label, or a single one for the second of two labels. The

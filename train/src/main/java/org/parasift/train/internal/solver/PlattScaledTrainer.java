@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 
 /**
  * Trains support vector machines that output probabilities. {@link PlattScaling} fits {@code logistic(slope * margin + intercept)}

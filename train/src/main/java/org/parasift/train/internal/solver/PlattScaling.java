@@ -2,7 +2,7 @@ package org.parasift.train.internal.solver;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;
-import org.parasift.classify.Calibration;
+import org.parasift.classify.internal.math.weights.Calibration;
 
 /**
  * Calibrates scores with the curve {@code logistic(slope * margin + intercept)}. It is fitted by Newton's method with

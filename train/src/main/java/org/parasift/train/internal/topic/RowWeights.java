@@ -1,6 +1,6 @@
 package org.parasift.train.internal.topic;
 
-import org.parasift.classify.SubwordWeights;
+import org.parasift.classify.internal.model.SubwordWeights;
 import org.parasift.features.internal.vectors.VectorTable;
 
 /**

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.classify.SubwordWeights;
+import org.parasift.classify.internal.model.SubwordWeights;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.sparse.FeatureVector;

@@ -3,7 +3,7 @@ package org.parasift.train.internal.topic;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.parasift.classify.TopicModel;
+import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.internal.fit.TooFewRowsException;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.parasift.classify.TopicModel;
+import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.features.internal.sparse.Idf;

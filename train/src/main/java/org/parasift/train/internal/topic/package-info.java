@@ -1,5 +1,5 @@
 /**
- * Fits the parts of a {@link org.parasift.classify.TopicModel}. Not public API.
+ * Fits the parts of a {@link org.parasift.classify.internal.model.TopicModel}. Not public API.
  *
  * <p>Start with {@link TopicTraining}. {@link WordTraining} fits the word model, in which the words of {@link WordGroups}
  * share a weight, and {@link SubwordTraining} fits the multilingual model over {@code Concepts}. {@link LanguageTransfer}

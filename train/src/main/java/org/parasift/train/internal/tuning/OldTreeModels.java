@@ -2,7 +2,7 @@ package org.parasift.train.internal.tuning;
 
 import java.util.Optional;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 
 /** Refuses to learn with a news model that scores text with trees. Such models still clean, but nothing trains them. */
 public final class OldTreeModels {

@@ -1,7 +1,7 @@
 package org.parasift.train.internal.tuning;
 
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelImpl;
+import org.parasift.classify.internal.model.ModelImpl;
 
 /** Switches the topic filter of two models alike. A filter that drops whole articles would otherwise decide their comparison. */
 public final class TopicSetting {

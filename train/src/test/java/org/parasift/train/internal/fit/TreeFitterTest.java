@@ -7,7 +7,7 @@ import static org.parasift.train.XGBoostAssumption.assumeXGBoost;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.Trees;
+import org.parasift.classify.internal.math.tree.Trees;
 
 class TreeFitterTest {
     private static final TreeSpec SPEC = new TreeSpec(20, 3, 0.3, 1, 1, 1, 1);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.Calibration;
-import org.parasift.classify.Trees;
+import org.parasift.classify.internal.math.tree.Trees;
+import org.parasift.classify.internal.math.weights.Calibration;
 
 class PageCalibrationTest {
     @Test

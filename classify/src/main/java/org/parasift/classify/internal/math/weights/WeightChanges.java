@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.parasift.classify.Link;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.sparse.Idf;

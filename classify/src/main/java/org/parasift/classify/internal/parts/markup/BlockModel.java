@@ -2,8 +2,8 @@ package org.parasift.classify.internal.parts.markup;
 
 import java.util.Optional;
 import java.util.Set;
-import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.math.tree.Ensemble;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 
 /**
  * The trees and rules that score the blocks of a page.

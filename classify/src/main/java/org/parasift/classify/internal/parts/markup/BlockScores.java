@@ -3,10 +3,10 @@ package org.parasift.classify.internal.parts.markup;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.parasift.classify.FixedRule;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.tree.Contributions;
 import org.parasift.classify.internal.parts.markup.StoryParts.Part;
+import org.parasift.classify.internal.parts.settings.FixedRule;
 
 /** The log-odds of spam for each block of a page: the markup model's score, adjusted by the rules for story parts. */
 public final class BlockScores {

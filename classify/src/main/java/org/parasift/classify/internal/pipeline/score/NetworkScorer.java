@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.pipeline.score;
 
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 

@@ -1,9 +1,9 @@
 package org.parasift.classify.internal.pipeline.score;
 
 import java.util.List;
-import org.parasift.classify.Calibration;
-import org.parasift.classify.Link;
+import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
+import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.Logistic;
 
 /**

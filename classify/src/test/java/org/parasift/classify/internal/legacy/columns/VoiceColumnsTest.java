@@ -11,8 +11,8 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.StoredTrees;
 import org.parasift.classify.TreeParts;
-import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.tree.UsedColumns;
 
 class VoiceColumnsTest {

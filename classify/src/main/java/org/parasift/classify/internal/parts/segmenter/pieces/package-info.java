@@ -1,0 +1,10 @@
+/**
+ * Describes the segments of a divided line, here called pieces, to the trees that score them. Internal: may change in any
+ * release.
+ *
+ * <p>Start with {@code PieceColumns}, which training shares.
+ */
+@NullMarked
+package org.parasift.classify.internal.parts.segmenter.pieces;
+
+import org.jspecify.annotations.NullMarked;

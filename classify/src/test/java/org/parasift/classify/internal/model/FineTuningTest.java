@@ -1,0 +1,130 @@
+package org.parasift.classify.internal.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.FineTuningInputs;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Reason;
+import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.text.Article;
+
+class FineTuningTest {
+    private static final ModelImpl BASE =
+            ModelImpl.of(ParagraphClassifier.builtIn().model().anySubject());
+    private static final Article ARTICLE = Article.of(
+            "a",
+            List.of(
+                    "Ceasefire talks resume in Cairo",
+                    "Delegations from both countries met on Monday, the foreign ministry said in a statement.",
+                    "The mediators expect an agreement on the exchange of prisoners by the end of the week.",
+                    "Sign up for our newsletter",
+                    "[Home](/) [World](/world)"));
+
+    /** Gives every feature of the article a random weight. */
+    private static FineTuning random(long seed, double scale) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Map<Long, Double> weights = new TreeMap<>();
+        FineTuningInputs.extract(ParagraphClassifier.of(BASE), ARTICLE, (paragraph, score, features, sparse) -> {
+            for (int i = 0; i < features.size(); i++) {
+                weights.put(features.key(i), random.nextDouble(-0.1, 0.1));
+            }
+        });
+        return FineTuning.of(
+                scale,
+                0.25,
+                weights.keySet().stream().mapToLong(Long::longValue).toArray(),
+                weights.values().stream().mapToDouble(Double::doubleValue).toArray(),
+                true);
+    }
+
+    private static double[] scores(Model model) {
+        return ParagraphClassifier.of(model).explain(ARTICLE).stream()
+                .mapToDouble(Explanation::score)
+                .toArray();
+    }
+
+    @Test
+    void scaleAndBiasApplyToTheBaseScore() {
+        double[] before = scores(BASE);
+        double[] after = scores(BASE.fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], false)));
+        for (int p = 0; p < before.length; p++) {
+            assertThat(after[p]).isCloseTo(0.5 * before[p] + 1, within(1e-9));
+        }
+    }
+
+    @Test
+    void contributionsAddUpToTheScore() {
+        for (Explanation why :
+                ParagraphClassifier.of(BASE.fineTuned(random(1, 0.8))).explain(ARTICLE)) {
+            double sum = 0;
+            for (Reason reason : why.reasons()) {
+                sum += reason.contribution();
+            }
+            assertThat(sum).isCloseTo(why.score(), within(1e-12));
+            assertThat(why.reasons()).anyMatch(reason -> reason.feature().startsWith("word:"));
+        }
+    }
+
+    @Test
+    void twoCorrectionsMergeIntoOne() {
+        double[] first = scores(BASE.fineTuned(random(1, 0.8)));
+        double[] secondAlone = scores(BASE.fineTuned(random(2, 0)));
+        ModelImpl both = BASE.fineTuned(random(1, 0.8)).fineTuned(random(2, 0.5));
+        double[] merged = scores(both);
+        for (int p = 0; p < first.length; p++) {
+            assertThat(merged[p]).isCloseTo(0.5 * first[p] + secondAlone[p], within(1e-5));
+        }
+        assertThat(both.size()).isEqualTo(BASE.fineTuned(random(1, 1)).size());
+    }
+
+    @Test
+    void theTopicIsReadFromTheSameTextAsBefore() {
+        Model builtIn = ParagraphClassifier.builtIn().model();
+        Model keepingAll = ModelImpl.of(builtIn).fineTuned(FineTuning.of(1, -30, new long[0], new double[0], false));
+        Article article = Article.of(
+                "a",
+                List.of(
+                        "The mayors of both border towns met on Monday to discuss the closed bridge and the price of fuel.",
+                        "Sign up for our football newsletter",
+                        "Subscribe for recipes, celebrity gossip and horoscopes"));
+        assertThat(ParagraphClassifier.of(keepingAll).topic(article))
+                .isPresent()
+                .isEqualTo(ParagraphClassifier.of(builtIn).topic(article));
+    }
+
+    @Test
+    void survivesFilesCopiesAndCompaction() {
+        ModelImpl tuned = BASE.fineTuned(random(1, 0.8)).withGolden(List.of("Sign up for our newsletter"));
+        byte[] bytes = ModelSections.bytes(tuned);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(10);
+        assertThat(scores(ModelSections.parse(bytes))).isEqualTo(scores(tuned));
+        assertThat(scores(tuned.with(tuned.knowledge()).withPolicy(DecisionPolicy.STANDARD)))
+                .isEqualTo(scores(tuned));
+
+        assertThat(tuned.compact(20).size()).isEqualTo(20);
+        Model compact = ModelSections.parse(ModelSections.bytes(tuned.compact(100_000)));
+        assertThat(scores(compact)).containsExactly(scores(tuned), within(0.05));
+        assertThat(scores(ModelImpl.of(compact).fineTuned(random(2, 1))))
+                .containsExactly(scores(tuned.fineTuned(random(2, 1))), within(0.1));
+    }
+
+    @Test
+    void linearModelsAreRefused() {
+        ModelImpl linear = ModelImpl.linear(
+                FeatureRecipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
+        assertThatThrownBy(() -> linear.fineTuned(random(1, 1))).hasMessageContaining("requires trees or a network");
+    }
+}

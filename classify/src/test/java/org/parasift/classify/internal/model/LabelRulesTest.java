@@ -1,0 +1,95 @@
+package org.parasift.classify.internal.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Session;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.FeatureVector;
+
+class LabelRulesTest {
+
+    private static final String TEXT = "offer";
+
+    /** Gives the text the probabilities 0.3, 0.3 and 0.4. */
+    private static final Model MODEL = model();
+
+    private static Model model() {
+        FeatureRecipe recipe = FeatureRecipe.texts();
+        FeatureExtractor extractor = recipe.compile();
+        Page page = new Page();
+        page.open(TEXT, extractor.tokenizer());
+        FeatureVector features = new FeatureVector();
+        extractor.extract(page, 0, features);
+        return ModelImpl.linear(
+                recipe,
+                List.of("advert", "gossip", "news"),
+                Link.SOFTMAX,
+                new double[] {Math.log(0.3), Math.log(0.3), Math.log(0.4)},
+                new long[] {features.key(0)},
+                new double[] {1, 1, 1});
+    }
+
+    private static Verdict afterStoring(Model model) {
+        return ParagraphClassifier.of(ModelSections.parse(ModelSections.bytes(model)))
+                .classifyText(TEXT);
+    }
+
+    @Test
+    void thresholdsChangeOnlyTheLabel() {
+        Model model = MODEL.withDropLabels(List.of("gossip")).withLabelThresholds(List.of(0.3, 0.1, 0.6));
+        Verdict verdict = afterStoring(model);
+        Session session = ParagraphClassifier.of(model).session();
+        session.open(TEXT);
+
+        assertThat(verdict.label()).isEqualTo("gossip");
+        assertThat(session.classify(0)).isOne();
+        assertThat(verdict.probability()).isEqualTo(verdict.probability("gossip"));
+        assertThat(verdict.probabilities()).isEqualTo(afterStoring(MODEL).probabilities());
+        assertThat(verdict.decision()).isEqualTo(Decision.KEEP);
+        assertThat(afterStoring(model.withLabelThresholds(List.of())).label()).isEqualTo("news");
+    }
+
+    @Test
+    void probabilitiesOfDropLabelsAddUp() {
+        Model both = MODEL.withDropLabels(List.of("gossip", "advert"));
+
+        assertThat(afterStoring(both).decision()).isEqualTo(Decision.DROP);
+        assertThat(afterStoring(both.withDropThreshold(0.55)).decision()).isEqualTo(Decision.DROP);
+        assertThat(afterStoring(both.withDropThreshold(0.65)).decision()).isEqualTo(Decision.REVIEW);
+        assertThat(afterStoring(both.withDropLabels(List.of("advert"))).decision())
+                .isEqualTo(Decision.KEEP);
+    }
+
+    @Test
+    void onlyModelsWithRulesNeedVersionNine() {
+        assertThat(ModelSections.version(MODEL.withDropLabels(List.of("advert"))))
+                .isOne();
+        assertThat(ModelSections.version(MODEL.withDropLabels(List.of("advert", "gossip"))))
+                .isEqualTo(9);
+        assertThat(ModelSections.version(MODEL.withLabelThresholds(List.of(0.3, 0.1, 0.6))))
+                .isEqualTo(9);
+    }
+
+    @Test
+    void rulesMustFitTheLabels() {
+        assertThatThrownBy(() -> MODEL.withLabelThresholds(List.of(0.5, 0.5)))
+                .hasMessageContaining("2 label thresholds");
+        assertThatThrownBy(() -> MODEL.withLabelThresholds(List.of(0.5, 0.5, Double.NaN)))
+                .hasMessageContaining("NaN");
+        assertThatThrownBy(() -> MODEL.withDropLabels(List.of("spam"))).hasMessageContaining("[spam]");
+        assertThatThrownBy(() -> MODEL.withDropLabels(MODEL.labels())).hasMessageContaining("not all");
+        assertThatThrownBy(() -> ParagraphClassifier.builtIn().model().withDropLabels(List.of("on-topic")))
+                .hasMessageContaining("only the label spam");
+    }
+}
