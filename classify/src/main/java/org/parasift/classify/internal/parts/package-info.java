@@ -1,4 +1,21 @@
-/** Holds the learned parts of a model, one per subpackage. Start with {@code network.Network}. */
+/**
+ * Holds the learned parts of a model, one per subpackage. Internal: may change in any release.
+ *
+ * <p>A part has its weights, the features that they need, and usually its section of the model file. It knows neither the passes
+ * that apply it nor the model that holds it. Read them in the order in which an article meets them:
+ *
+ * <ol>
+ *   <li>{@code layout.UnitReader} turns the article into units, with the line breaks that {@code segmenter.Segmenter} predicts.
+ *   <li>{@code language.LanguageDetector} identifies its language.
+ *   <li>{@code network.Network} scores the units of a text, and {@code markup.BlockScores} the blocks of a web page.
+ *   <li>{@code topic.TopicClassifier} estimates its topic.
+ *   <li>{@code unrelated.UnrelatedModel} finds pitches and paragraphs on another topic.
+ *   <li>{@code template.TemplateIndex} finds the lines that recur on its site.
+ * </ol>
+ *
+ * <p>{@code settings.PassSettings} holds the numbers that are set by hand. {@code multilabel.MultiLabelModel} is a text classifier
+ * that needs no pipeline.
+ */
 @NullMarked
 package org.parasift.classify.internal.parts;
 

@@ -1,4 +1,8 @@
-/** Removes paragraphs and segments from a text. Start with {@code ParagraphCuts}. */
+/**
+ * Removes text and leaves the rest unchanged. Internal: may change in any release.
+ *
+ * <p>Start with {@code ParagraphCuts}, which removes lines. {@code SegmentCuts} removes parts of a line.
+ */
 @NullMarked
 package org.parasift.classify.internal.text.cut;
 
