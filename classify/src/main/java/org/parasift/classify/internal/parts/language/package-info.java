@@ -3,7 +3,8 @@
  *
  * <p>Start with {@code LanguageDetector}, which names a language, and its {@code EnglishCheck}, which measures how much
  * of a text is English. {@code LearnedDetector} implements both with trained weights, and {@code RuleBasedDetector} with
- * the rules of earlier models. {@code Mojibake} detects text that was decoded with the wrong charset.
+ * the rules of earlier models, in {@code LanguageIdentifier} and {@code LanguageCheck}. {@code Mojibake} detects text that was
+ * decoded with the wrong charset.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.language;

@@ -4,6 +4,7 @@
  * <p>Start with {@code BlockScores}, which applies a {@code BlockModel} to {@code BlockRows}. {@code BlockFeatures}
  * computes the rows from a {@code PageTree}, through {@code BlockText} and {@code BlockLayout}. {@code PooledColumns} adds
  * to the second stage. {@code StoryParts} finds the headline, standfirst and captions.
+ * {@code PlaceColumns} describes what introduces a paragraph, for tree models too.
  */
 @NullMarked
 package org.parasift.classify.internal.parts.markup;

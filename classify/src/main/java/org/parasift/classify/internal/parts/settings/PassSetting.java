@@ -57,7 +57,7 @@ public enum PassSetting {
     /** The log-odds that a safeguard subtracts even from a score that would not remove the paragraph. */
     MIN_PENALTY("safeguard.min-penalty", 0),
 
-    // The most that each safeguard subtracts.
+    // The most that a safeguard subtracts. The table in Safeguard has the conditions.
     OTHER_TOPIC("safeguard.other-topic-penalty", 0),
     WEAK_WORDS("safeguard.weak-words-penalty"),
     SOFT_STORY("safeguard.soft-story-penalty"),

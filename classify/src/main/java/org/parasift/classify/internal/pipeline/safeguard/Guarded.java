@@ -2,7 +2,7 @@ package org.parasift.classify.internal.pipeline.safeguard;
 
 import org.parasift.classify.internal.parts.unrelated.Content;
 
-/** The passes that a {@link Safeguard} can guard. {@code UnrelatedPass} appears once for each kind of spam that it finds. */
+/** The passes that a {@code Safeguard} can guard. {@code UnrelatedPass} appears once for each kind of spam that it finds. */
 public enum Guarded {
     /** {@code UnrelatedPass}, for a paragraph that fits its story poorly and reads like soft news. */
     SOFT,

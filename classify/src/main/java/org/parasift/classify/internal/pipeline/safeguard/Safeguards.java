@@ -6,7 +6,7 @@ import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.pipeline.score.Protection;
 import org.parasift.classify.internal.pipeline.score.Protection.Kind;
 
-/** Applies the table in {@link Safeguard} for a pass. Thread-safe. */
+/** Applies the table in {@code Safeguard} for a pass. Thread-safe. */
 public final class Safeguards {
     private static final List<Safeguard> TABLE = List.of(Safeguard.values());
 

@@ -9,7 +9,7 @@ import org.parasift.classify.internal.parts.unrelated.Content;
 import org.parasift.classify.internal.parts.unrelated.StoryInputs;
 import org.parasift.classify.internal.parts.unrelated.StoryPitches;
 
-/** A paragraph that a pass takes for spam. It has the condition of each {@link Safeguard}, in the order of the table. */
+/** A paragraph that a pass takes for spam. It has the condition of each {@code Safeguard}, in the order of the table. */
 public final class Suspect {
     private static final int MAX_SUBHEADING = 60;
     private static final int MAX_SECTION_NAME = 30;
