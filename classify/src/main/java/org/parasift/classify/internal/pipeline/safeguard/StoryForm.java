@@ -1,11 +1,11 @@
 package org.parasift.classify.internal.pipeline.safeguard;
 
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The story around a {@link Suspect}, with the signs that it changes its topic on purpose. Owned by one thread. */
@@ -89,46 +89,47 @@ public final class StoryForm {
 
     Entries entries() {
         if (entries == null) {
-            entries = new Entries(
-                    hasTitle(Wordlist.ROUND_UP_TITLE),
-                    hasTitle(Wordlist.THIS_WEEK),
-                    isLiveBlog(),
-                    hasSections(),
-                    firstSoftSection());
+            entries = findEntries();
         }
         return entries;
     }
 
+    private Entries findEntries() {
+        boolean hasSections = false;
+        int firstSoftSection = story.length;
+        for (int position = 1; position < firstSoftSection; position++) {
+            // Reads a dropped line before the paragraph too, since the network takes some section names for a menu.
+            for (String line : List.of(paragraphs.apply(story[position] - 1), text(position))) {
+                Matcher section = Wordlist.SECTION_START.matcher(line);
+                if (section.lookingAt()) {
+                    hasSections = true;
+                    firstSoftSection = Wordlist.HARD_SECTION.isIn(section.group()) ? firstSoftSection : position;
+                }
+            }
+        }
+        return new Entries(
+                hasTitle(Wordlist.ROUND_UP_TITLE),
+                hasTitle(Wordlist.THIS_WEEK),
+                isLiveBlog(),
+                hasSections,
+                firstSoftSection);
+    }
+
     private boolean hasTitle(Wordlist wording) {
-        return Stream.of(outline.title, paragraphs.apply(0), text(0))
-                .anyMatch(line -> line.length() < MAX_TITLE && wording.isIn(line));
+        for (String line : List.of(outline.title, paragraphs.apply(0), text(0))) {
+            if (line.length() < MAX_TITLE && wording.isIn(line)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Counts dropped times too, since the network takes some for dates of publication. */
     private boolean isLiveBlog() {
-        return IntStream.rangeClosed(Math.max(0, story[0] - 1), story[story.length - 1])
-                        .filter(paragraph -> Wordlist.TIME.starts(paragraphs.apply(paragraph)))
-                        .count()
-                >= ENTRIES;
-    }
-
-    private boolean hasSections() {
-        return IntStream.range(1, story.length)
-                .anyMatch(position -> sectionsOpenedAt(position).findAny().isPresent());
-    }
-
-    private int firstSoftSection() {
-        return IntStream.range(1, story.length)
-                .filter(position -> sectionsOpenedAt(position).anyMatch(name -> !Wordlist.HARD_SECTION.isIn(name)))
-                .findFirst()
-                .orElse(story.length);
-    }
-
-    /** Reads a dropped line before the paragraph too, since the network takes some section names for a menu. */
-    private Stream<String> sectionsOpenedAt(int position) {
-        return Stream.of(paragraphs.apply(story[position] - 1), text(position))
-                .map(Wordlist.SECTION_START::matcher)
-                .filter(Matcher::lookingAt)
-                .map(Matcher::group);
+        int times = 0;
+        for (int paragraph = Math.max(0, story[0] - 1); paragraph <= story[story.length - 1]; paragraph++) {
+            times += Wordlist.TIME.starts(paragraphs.apply(paragraph)) ? 1 : 0;
+        }
+        return times >= ENTRIES;
     }
 }

@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.pipeline.safeguard;
 
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.parts.settings.PassSettings;
@@ -133,11 +132,17 @@ public final class Suspect {
      * discount, points to an advertisement instead. The "we" of an earlier pitch is not the story's.
      */
     boolean continuesAddress() {
-        return text.chars().noneMatch(Character::isDigit)
-                && IntStream.range(Math.max(0, position - ADDRESS_REACH), position)
-                        .mapToObj(story::text)
-                        .filter(earlier -> Wordlist.ADDRESS.isIn(withoutQuotations(earlier)))
-                        .anyMatch(story.outline().isPitch().negate());
+        if (hasDigit()) {
+            return false;
+        }
+        for (int i = Math.max(0, position - ADDRESS_REACH); i < position; i++) {
+            String earlier = story.text(i);
+            if (Wordlist.ADDRESS.isIn(withoutQuotations(earlier))
+                    && !story.outline().isPitch().test(earlier)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean mayAddressReader() {
@@ -230,6 +235,15 @@ public final class Suspect {
     private boolean isIntroduced(int start) {
         String previous = story.textBefore(start);
         return Wordlist.ANSWER_LABEL.starts(story.text(start)) || previous.endsWith(":") || previous.endsWith("：");
+    }
+
+    private boolean hasDigit() {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isDigit(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private String textBeforeUnlessHeadline() {
