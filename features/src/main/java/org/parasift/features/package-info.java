@@ -1,29 +1,18 @@
 /**
- * Extracts features from tokenized paragraphs. A {@link org.parasift.features.internal.recipe.FeatureRecipe} lists the
- * {@linkplain org.parasift.features.internal.family.FeatureFamily feature families} and compiles to a
- * {@link org.parasift.features.internal.recipe.FeatureExtractor}, which reads an article from a {@link org.parasift.features.internal.page.Page} and fills a
- * {@link org.parasift.features.internal.sparse.FeatureVector} for one paragraph.
+ * Turns texts into sparse feature vectors. A {@link org.parasift.features.FeatureRecipe} lists the features, and creates the
+ * {@link org.parasift.features.FeatureExtractor} that returns a {@link org.parasift.features.FeatureVector} for each text.
  *
  * <pre>{@code
- * FeatureExtractor extractor = FeatureRecipe.texts().compile();
- * Page page = new Page();
- * page.open("Read more", extractor.tokenizer());
- *
- * FeatureVector vector = new FeatureVector();
- * FeatureNames names = new FeatureNames();
- * extractor.extract(page, 0, vector);
- * extractor.extract(page, 0, names);
- * names.name(vector.key(0));                          // word:read
+ * FeatureExtractor features = FeatureRecipe.texts().fit(texts);   // learns the IDF
+ * FeatureVector vector = features.extract("Talks resume in Geneva");
+ * vector.toMap().forEach((name, value) -> System.out.println(name + " = " + value));
  * }</pre>
  *
- * <p>Sparse features (<em>bags</em>) are word and character n-grams, identified by 64-bit keys. Dense features
- * (<em>columns</em>), such as shape and position, are one named number per paragraph. Tree models read the numbers; linear
- * models read indicators derived from them, such as {@code shape:chars<40}.
+ * <p>Word and character n-grams, such as {@code word:talks resume}, are weighted as the recipe says. Measurements, such as a
+ * paragraph's length or position, become indicators such as {@code shape:chars<40}.
  *
- * <p>{@link org.parasift.features.internal.learned.Knowledge} holds the data that families learn in training.
- * {@link org.parasift.features.internal.topic.ArticleWords} extracts one vector for a whole article, for the topic model. The other
- * public types, such as {@link org.parasift.features.internal.hash.KeyTable} and {@link org.parasift.features.internal.vectors.Subwords}, serve Parasift's own
- * models, and are not needed to extract features.
+ * <p>{@link org.parasift.features.Idf} holds the learned weights. {@link org.parasift.features.Page} and
+ * {@link org.parasift.features.FeatureNames} are reusable buffers for large corpora.
  */
 @NullMarked
 package org.parasift.features;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.CohesionColumns;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.page.Page;
@@ -39,9 +39,8 @@ class NameIntroductionsTest {
                 "The troops left the country in the early morning hours. | Atallah said so | 0 | 0 | 0",
             })
     void detectsNamesWithoutIntroduction(String first, String second, float alone, float count, float speaks) {
-        FeatureExtractor extractor = new FeatureRecipe(
-                        Set.of(), List.of(new FeatureFamily.Cohesion()), Weighting.BINARY)
-                .compile(knowledge());
+        FeatureExtractor extractor =
+                new FeatureRecipe(Set.of(), List.of(new CohesionColumns()), Weighting.BINARY).compile(knowledge());
         Page page = new Page();
         page.open(Article.of("a", List.of(first, second)), extractor.tokenizer());
         float[] row = new float[extractor.columns().size()];

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.internal.family.FeatureFamily.WordGrams;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.FeatureKeys;
 import org.parasift.features.internal.hash.KeyIndex;
 import org.parasift.features.internal.hash.KeyTable;

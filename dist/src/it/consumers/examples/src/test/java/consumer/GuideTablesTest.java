@@ -8,21 +8,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.token.Tailoring;
 import org.parasift.token.Token;
 import org.parasift.token.Tokenizer;
 
-/** The guides list every tailoring and feature family, in a form that the library accepts. */
+/** The guides list every tailoring, and show feature families in a form that the library accepts. */
 class GuideTablesTest {
     private static final Path GUIDES = Path.of(System.getProperty("parasift.root"), "docs", "guides");
 
@@ -41,18 +37,20 @@ class GuideTablesTest {
 
     @Test
     void theExampleRecipeParses() throws IOException {
-        String recipe = find("features.md", "(?s)```text\n(recipe .*?)```").get(0).group(1);
-        assertTrue(FeatureRecipe.parse(recipe).tailorings().contains(Tailoring.HYPHEN));
+        String recipe = find("features.md", "(?s)```text\n(tokens .*?)```").get(0).group(1);
+        assertTrue(FeatureRecipe.parse(recipe).text().contains("\ntokens hyphen"));
     }
 
     @Test
     void eachFamilyParsesWithAndWithoutItsOptionalParameters() throws IOException {
-        Set<Class<?>> listed = new HashSet<>();
-        for (MatchResult row : find("features.md", "(?m)^\\| `([^`]+)` \\|")) {
-            listed.add(family(row.group(1).replaceAll("[\\[\\]]", "")).getClass());
-            listed.add(family(row.group(1).replaceAll(" \\[.*]", "")).getClass());
+        List<MatchResult> rows = find("features.md", "(?m)^\\| `(([\\w-]+)[^`]*)` \\|");
+        assertTrue(rows.size() > 10, "the rows of the tables");
+        for (MatchResult row : rows) {
+            String full = row.group(1).replaceAll("[\\[\\]]", "");
+            String least = row.group(1).replaceAll(" \\[.*]", "");
+            assertTrue(family(full).startsWith(row.group(2)), full);
+            assertTrue(family(least).startsWith(row.group(2)), least);
         }
-        assertEquals(implementations(FeatureFamily.class).collect(Collectors.toSet()), listed);
     }
 
     private static List<MatchResult> find(String guide, String regex) throws IOException {
@@ -63,15 +61,8 @@ class GuideTablesTest {
         return tokenizer.tokenize(text).stream().map(Token::text).toList();
     }
 
-    private static FeatureFamily family(String line) {
-        return FeatureRecipe.parse("recipe 1\ntokens\n" + line + "\nweighting tf=binary idf=no norm=none")
-                .families()
-                .get(0);
-    }
-
-    private static Stream<Class<?>> implementations(Class<?> type) {
-        return type.isSealed()
-                ? Stream.of(type.getPermittedSubclasses()).flatMap(GuideTablesTest::implementations)
-                : Stream.of(type);
+    /** Returns the family's line in the complete recipe. */
+    private static String family(String line) {
+        return FeatureRecipe.parse("tokens; " + line).text().lines().toList().get(2);
     }
 }

@@ -9,8 +9,8 @@ import org.parasift.features.internal.text.ContentWords;
  * Measures the idf-weighted overlap in content words between a paragraph and its article. Text from an unrelated
  * article shares few rare words with distant paragraphs, and uses names that were never introduced.
  */
-final class CohesionColumns {
-    static final List<Column> COLUMNS = List.of(
+public record CohesionColumns() implements DenseFamily {
+    private static final List<Column> COLUMNS = List.of(
             Column.number("cohesion:share", 0.1, 0.2, 0.3, 0.4, 0.6),
             Column.number("cohesion:share-unweighted", 0.1, 0.2, 0.3, 0.4, 0.6),
             Column.number("cohesion:names-share", 0, 0.01, 0.34, 0.67, 1),
@@ -40,9 +40,18 @@ final class CohesionColumns {
     /** Passages from other stories are rarely longer than this, so more distant text is not part of one. */
     private static final int NEAR = 3;
 
-    private CohesionColumns() {}
+    @Override
+    public String line() {
+        return "cohesion";
+    }
 
-    static void fill(Page page, int paragraph, float[] into, int at) {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         ContentWords content = page.contentWords();
         LexicalCohesion cohesion = page.lexicalCohesion();
         int own = content.isProse(paragraph) ? 1 : 0;

@@ -12,14 +12,22 @@ import org.parasift.features.internal.text.WordLists;
  * Counts boilerplate cue words, such as <i>subscribe</i> or <i>advertisement</i>, by group. Sites phrase boilerplate
  * differently but share its vocabulary, so these features generalize to new sites.
  */
-final class CueColumns {
+public record CueColumns() implements DenseFamily {
     private static final int GROUPS = WordLists.CUE_GROUPS.size();
 
-    static final List<Column> COLUMNS = columns();
+    private static final List<Column> COLUMNS = createColumns();
 
-    private CueColumns() {}
+    @Override
+    public String line() {
+        return "cues";
+    }
 
-    private static List<Column> columns() {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    private static List<Column> createColumns() {
         List<Column> columns = new ArrayList<>();
         for (String group : WordLists.CUE_GROUPS) {
             columns.add(Column.number("cues:" + group, 1, 2, 3));
@@ -29,7 +37,8 @@ final class CueColumns {
         return List.copyOf(columns);
     }
 
-    static void fill(Page page, int paragraph, float[] into, int at) {
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         ArticleText text = page.text();
         Vocabulary vocabulary = page.vocabulary();
         int first = text.firstToken(paragraph);

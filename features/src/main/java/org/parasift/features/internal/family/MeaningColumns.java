@@ -2,10 +2,12 @@ package org.parasift.features.internal.family;
 
 import java.util.List;
 import org.parasift.features.internal.cohesion.SemanticCohesion;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.page.Page;
 
 /** Measures the semantic similarity of a paragraph to its article, as cosines of learned vectors. */
-final class MeaningColumns {
-    static final List<Column> COLUMNS = List.of(
+public record MeaningColumns() implements DenseFamily {
+    private static final List<Column> COLUMNS = List.of(
             Column.number("meaning:rest", 0, 0.1, 0.2, 0.3, 0.5),
             Column.number("meaning:before", 0, 0.1, 0.2, 0.3, 0.5),
             Column.number("meaning:after", 0, 0.1, 0.2, 0.3, 0.5),
@@ -16,9 +18,26 @@ final class MeaningColumns {
             Column.number("meaning:window", 0, 0.1, 0.2, 0.3, 0.5),
             Column.number("meaning:relative", -0.3, -0.2, -0.1, 0));
 
-    private MeaningColumns() {}
+    @Override
+    public String line() {
+        return "meaning";
+    }
 
-    static void fill(SemanticCohesion cohesion, int paragraph, float[] into, int at) {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    @Override
+    public void requireKnowledge(Knowledge knowledge) {
+        if (knowledge.lexicon().isEmpty() || knowledge.lexicon().get().dimensions() == 0) {
+            throw new IllegalArgumentException("the recipe requires a lexicon with vectors");
+        }
+    }
+
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
+        SemanticCohesion cohesion = page.semanticCohesion();
         into[at++] = cohesion.withRest(paragraph);
         into[at++] = cohesion.withPrevious(paragraph);
         into[at++] = cohesion.withNext(paragraph);

@@ -1,21 +1,38 @@
 package org.parasift.features.internal.family;
 
 import java.util.List;
+import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.text.LineCounts;
 import org.parasift.features.internal.text.LineKeys;
 
 /** Gives the log counts of other articles and sites that contain a paragraph's line or template. */
-final class MemoryColumns {
-    static final List<Column> COLUMNS = List.of(
+public record MemoryColumns() implements DenseFamily {
+    private static final List<Column> COLUMNS = List.of(
             Column.number("memory:line-articles", 0.1, 1, 1.5, 2.5, 4),
             Column.number("memory:line-sites", 0.1, 1, 1.5, 2.5, 4),
             Column.number("memory:template-articles", 0.1, 1, 1.5, 2.5, 4),
             Column.number("memory:template-sites", 0.1, 1, 1.5, 2.5, 4));
 
-    private MemoryColumns() {}
+    @Override
+    public String line() {
+        return "site-memory";
+    }
 
-    static void fill(Page page, int paragraph, float[] into, int at) {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    @Override
+    public void requireKnowledge(Knowledge knowledge) {
+        if (knowledge.memory().isEmpty()) {
+            throw new IllegalArgumentException("the recipe requires a line memory");
+        }
+    }
+
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         LineCounts seen = page.seenLines();
         fill(seen, seen.row(LineKeys.line(page.text(), paragraph)), into, at);
         fill(seen, seen.row(LineKeys.template(page.text(), paragraph)), into, at + 2);

@@ -7,17 +7,26 @@ import org.parasift.features.internal.text.ParagraphLayout;
 import org.parasift.features.internal.text.ParagraphLayout.Ending;
 
 /** Describes the shape of the preceding and following paragraphs. */
-final class NeighbourColumns {
-    static final List<Column> COLUMNS = List.of(
+public record NeighbourColumns() implements DenseFamily {
+    private static final List<Column> COLUMNS = List.of(
             Column.number("neighbours:before-chars", 1, 40, 80, 110, 240),
             Column.flag("neighbours:before-headline"),
             Column.flag("neighbours:before-colon"),
             Column.number("neighbours:after-chars", 1, 40, 80, 110, 240),
             Column.flag("neighbours:after-headline"));
 
-    private NeighbourColumns() {}
+    @Override
+    public String line() {
+        return "neighbours";
+    }
 
-    static void fill(Page page, int paragraph, float[] into, int at) {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         ArticleText text = page.text();
         ParagraphLayout layout = page.layout();
         boolean before = paragraph > 0;

@@ -3,12 +3,14 @@ package org.parasift.features.internal.family;
 import java.util.List;
 import org.parasift.features.internal.cohesion.OutlierPassages;
 import org.parasift.features.internal.cohesion.PassageCohesion;
+import org.parasift.features.internal.learned.Knowledge;
+import org.parasift.features.internal.page.Page;
 
 /**
  * Describes the passage of one to four paragraphs around a paragraph that is least similar to the rest of the article.
  */
-final class PassageColumns {
-    static final List<Column> COLUMNS = List.of(
+public record PassageColumns() implements DenseFamily {
+    private static final List<Column> COLUMNS = List.of(
             Column.number("passage:words", -3, -2, -1, 0),
             Column.number("passage:words-length", 2, 3, 4),
             Column.number("passage:meaning", -3, -2, -1, 0),
@@ -17,9 +19,24 @@ final class PassageColumns {
             Column.number("passage:around", 0, 0.1, 0.2, 0.3, 0.5),
             Column.number("passage:own-words", 0.01, 0.05, 0.1, 0.2));
 
-    private PassageColumns() {}
+    @Override
+    public String line() {
+        return "passages";
+    }
 
-    static void fill(PassageCohesion cohesion, int paragraph, float[] into, int at) {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    @Override
+    public void requireKnowledge(Knowledge knowledge) {
+        new MeaningColumns().requireKnowledge(knowledge);
+    }
+
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
+        PassageCohesion cohesion = page.passageCohesion();
         OutlierPassages byWords = cohesion.byWords();
         OutlierPassages byMeaning = cohesion.byMeaning();
         into[at++] = byWords.deviation(paragraph);

@@ -5,8 +5,13 @@ import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.ParagraphLayout;
 
-/** Gives a paragraph's position in its article (by paragraphs, words and prose) and in its block. */
-final class PositionColumns {
+/**
+ * The position of the paragraph in the article.
+ *
+ * @param blocks whether to include its position within its block, which helps only if all texts have the same
+ *     layout
+ */
+public record PositionColumns(boolean blocks) implements DenseFamily {
     /** The maximum number of paragraphs of the same block that are counted in each direction. */
     private static final int FAR = 20;
 
@@ -27,13 +32,23 @@ final class PositionColumns {
             Column.flag("position:block-last"),
             Column.number("position:block-size", 2, 3, 5, 10));
 
-    private PositionColumns() {}
+    /** Creates the family with block positions. */
+    public PositionColumns() {
+        this(true);
+    }
 
-    static List<Column> columns(boolean blocks) {
+    @Override
+    public String line() {
+        return "position" + (blocks ? "" : " blocks=no");
+    }
+
+    @Override
+    public List<Column> columns() {
         return blocks ? COLUMNS : COLUMNS.subList(0, COLUMNS.size() - OF_BLOCKS);
     }
 
-    static void fill(Page page, int paragraph, boolean blocks, float[] into, int at) {
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         ArticleText text = page.text();
         ParagraphLayout layout = page.layout();
         int size = text.paragraphs();

@@ -6,8 +6,8 @@ import org.parasift.features.internal.cohesion.ParagraphOverlap;
 import org.parasift.features.internal.page.Page;
 
 /** Measures how much of a paragraph is repeated elsewhere: the whole line, its trigrams or its content words. */
-final class RepetitionColumns {
-    static final List<Column> COLUMNS = List.of(
+public record RepetitionColumns() implements DenseFamily {
+    private static final List<Column> COLUMNS = List.of(
             Column.flag("repetition:equal"),
             Column.number("repetition:equal-before", 2, 3),
             Column.number("repetition:equal-after", 1, 2),
@@ -25,9 +25,18 @@ final class RepetitionColumns {
     /** The cap on counts of equal lines. */
     private static final int MAX_COUNT = 3;
 
-    private RepetitionColumns() {}
+    @Override
+    public String line() {
+        return "repetition";
+    }
 
-    static void fill(Page page, int paragraph, float[] into, int at) {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         DuplicateText duplicates = page.duplicates();
         ParagraphOverlap trigrams = duplicates.trigrams();
         ParagraphOverlap words = duplicates.words();

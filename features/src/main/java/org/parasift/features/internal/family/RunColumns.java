@@ -5,19 +5,28 @@ import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.text.ParagraphLayout;
 
 /** Describes the run of consecutive headlines around a paragraph. Lists of links to other articles form such runs. */
-final class RunColumns {
+public record RunColumns() implements DenseFamily {
     /** The maximum number of headlines that are counted in each direction. */
     private static final int FAR = 40;
 
-    static final List<Column> COLUMNS = List.of(
+    private static final List<Column> COLUMNS = List.of(
             Column.number("runs:length", 1, 2, 3, 5),
             Column.number("runs:left", 1, 2, 3, 5),
             Column.flag("runs:to-end"),
             Column.flag("runs:first"));
 
-    private RunColumns() {}
+    @Override
+    public String line() {
+        return "runs";
+    }
 
-    static void fill(Page page, int paragraph, float[] into, int at) {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         ParagraphLayout layout = page.layout();
         boolean headline = layout.headline(paragraph);
         int first = paragraph;

@@ -11,15 +11,23 @@ import org.parasift.features.internal.text.ParagraphLayout.Ending;
 import org.parasift.features.internal.text.ShapeCounter;
 
 /** Describes a paragraph's shape: its length, start, end, word types and punctuation. */
-final class ShapeColumns {
+public record ShapeColumns() implements DenseFamily {
     private static final Beginning[] BEGINNINGS = Beginning.values();
     private static final Ending[] ENDINGS = Ending.values();
 
-    static final List<Column> COLUMNS = columns();
+    private static final List<Column> COLUMNS = createColumns();
 
-    private ShapeColumns() {}
+    @Override
+    public String line() {
+        return "shape";
+    }
 
-    private static List<Column> columns() {
+    @Override
+    public List<Column> columns() {
+        return COLUMNS;
+    }
+
+    private static List<Column> createColumns() {
         List<Column> columns = new ArrayList<>();
         columns.add(Column.number("shape:chars", 20, 40, 60, 80, 110, 160, 240, 400));
         columns.add(Column.number("shape:words", 2, 4, 6, 9, 12, 16, 24, 40));
@@ -55,7 +63,8 @@ final class ShapeColumns {
         return List.copyOf(columns);
     }
 
-    static void fill(Page page, int paragraph, float[] into, int at) {
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
         ArticleText text = page.text();
         ParagraphLayout layout = page.layout();
         ShapeCounter counts = page.shapeCounter();

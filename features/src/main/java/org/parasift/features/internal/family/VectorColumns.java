@@ -4,14 +4,50 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.vectors.VectorTable;
 
-/** Computes the vector of a paragraph: that of a sentence encoder, or the sum of those of its words, scaled to a fixed length. */
-final class VectorColumns {
-    private VectorColumns() {}
+/**
+ * The pretrained vector of the paragraph. Texts with similar meanings have similar vectors even if they share no words,
+ * which helps most when there are few labels.
+ *
+ * @param table the pretrained vectors
+ * @param scale the length of the paragraph's vector, which sets its weight relative to other features
+ * @param signed false to split each dimension into a positive and a negative part, for trainers such as naive Bayes
+ *     that require non-negative values
+ */
+public record VectorColumns(VectorTable table, double scale, boolean signed) implements DenseFamily {
+    /**
+     * Validates the scale.
+     *
+     * @param table the pretrained vectors
+     * @param scale a number above 0 and at most 1000
+     * @param signed false for non-negative values
+     */
+    public VectorColumns {
+        if (!(scale > 0 && scale <= 1000)) {
+            throw new IllegalArgumentException("vector scale " + scale + " (expected above 0 and at most 1000)");
+        }
+    }
 
-    static List<Column> columns(int dimensions, boolean signed) {
+    /**
+     * Creates the family with signed vectors of length 1.
+     *
+     * @param table the pretrained vectors
+     */
+    public VectorColumns(VectorTable table) {
+        this(table, 1, true);
+    }
+
+    @Override
+    public String line() {
+        return "vectors table=" + table.name() + (scale == 1 ? "" : " scale=" + scale) + (signed ? "" : " signed=no");
+    }
+
+    @Override
+    public List<Column> columns() {
+        int dimensions = table.dimensions();
         return (signed ? List.of("") : List.of("+", "-"))
                 .stream()
                         .flatMap(sign ->
@@ -19,7 +55,16 @@ final class VectorColumns {
                         .toList();
     }
 
-    static void fill(VectorTable table, double scale, ArticleText text, int paragraph, float[] into, int at) {
+    @Override
+    public void fill(Page page, int paragraph, float[] into, int at) {
+        fillSigned(page.text(), paragraph, into, at);
+        if (!signed) {
+            splitBySign(table.dimensions(), into, at);
+        }
+    }
+
+    /** Writes the vector of a sentence encoder, or the sum of the words' vectors, scaled to a fixed length. */
+    private void fillSigned(ArticleText text, int paragraph, float[] into, int at) {
         int end = at + table.dimensions();
         SentenceEncoder encoder = table.encoder().orElse(null);
         if (encoder != null) {
@@ -45,7 +90,7 @@ final class VectorColumns {
     }
 
     /** Replaces a vector with its positive parts, followed by its negative parts. */
-    static void splitBySign(int dimensions, float[] values, int at) {
+    private static void splitBySign(int dimensions, float[] values, int at) {
         for (int i = at; i < at + dimensions; i++) {
             values[i + dimensions] = Math.max(0, -values[i]);
             values[i] = Math.max(0, values[i]);

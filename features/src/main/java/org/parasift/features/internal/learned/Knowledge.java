@@ -1,7 +1,6 @@
 package org.parasift.features.internal.learned;
 
 import java.util.Optional;
-import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.sparse.Idf;
 
 /**
@@ -9,10 +8,10 @@ import org.parasift.features.internal.sparse.Idf;
  * does not require are empty.
  *
  * @param idf the idf of sparse features, for tf-idf recipes
- * @param lexicon the idf and vector of each word, for {@link FeatureFamily.Cohesion}, {@link FeatureFamily.Meaning} and
- *     {@link FeatureFamily.Passages}
- * @param memory lines seen in other articles, for {@link FeatureFamily.SiteMemory}
- * @param scorer linear text models, for {@link FeatureFamily.TextScores}
+ * @param lexicon the idf and vector of each word, for {@code CohesionColumns}, {@code MeaningColumns} and
+ *     {@code PassageColumns}
+ * @param memory lines seen in other articles, for {@code MemoryColumns}
+ * @param scorer linear text models, for {@code TextScoreColumns}
  */
 public record Knowledge(
         Optional<Idf> idf, Optional<Lexicon> lexicon, Optional<LineMemory> memory, Optional<TextScorer> scorer) {

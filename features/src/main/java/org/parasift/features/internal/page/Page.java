@@ -83,19 +83,6 @@ public final class Page {
     public Page() {}
 
     /**
-     * Opens a tokenized article. Does nothing if the same object is already open.
-     *
-     * @param tokenized the article
-     */
-    public void open(TokenizedArticle tokenized) {
-        if (!text.isOf(tokenized)) {
-            text.read(tokenized);
-            tokenizer = tokenized.tokenizer();
-            made = 1 << Analysis.TOKENS.ordinal();
-        }
-    }
-
-    /**
      * Opens an article.
      *
      * @param article the article
@@ -182,12 +169,7 @@ public final class Page {
         return text.chars();
     }
 
-    /**
-     * {@return the tokens with what is known about their words; internal to Parasift, and may change in any release}
-     *
-     * @hidden
-     */
-    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for Parasift's other jars; Javadoc supports the tag
+    /** {@return the tokens with what is known about their words} */
     public ArticleEntries entries() {
         require(Analysis.ENTRIES);
         return entries;
@@ -273,7 +255,6 @@ public final class Page {
         return Objects.requireNonNull(seenLines);
     }
 
-    /** Runs an analysis unless it is up to date. */
     private DenseAnalyses dense() {
         if (dense == null) {
             dense = new DenseAnalyses();
@@ -281,6 +262,7 @@ public final class Page {
         return dense;
     }
 
+    /** Runs an analysis unless it is up to date. */
     private void require(Analysis analysis) {
         int bit = 1 << analysis.ordinal();
         if ((made & bit) == 0) {

@@ -2,7 +2,7 @@ package org.parasift.features.internal.recipe;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.internal.family.FeatureFamily.WordGrams;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.TextScorer;
 import org.parasift.features.internal.page.ArticleScores;

@@ -5,12 +5,15 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.family.Column;
+import org.parasift.features.internal.family.DenseFamily;
 import org.parasift.features.internal.family.FeatureFamily;
-import org.parasift.features.internal.family.FeatureFamily.Bag;
-import org.parasift.features.internal.family.FeatureFamily.Columns;
-import org.parasift.features.internal.family.FeatureFamily.Terms;
+import org.parasift.features.internal.family.SparseFamily;
+import org.parasift.features.internal.family.TermColumns;
+import org.parasift.features.internal.family.TextScoreColumns;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
@@ -18,20 +21,21 @@ import org.parasift.features.internal.learned.TextScorer;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.text.LineCounts;
 import org.parasift.features.internal.text.WordTable;
+import org.parasift.token.Tailoring;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.internal.TokenizedArticle;
 
 /**
- * Extracts the features of paragraphs as a {@link FeatureRecipe} specifies. Immutable and thread-safe, but each thread
+ * Extracts the features of paragraphs as a recipe specifies. Immutable and thread-safe, but each thread
  * needs its own {@link Page} and output buffers.
  */
 public final class FeatureExtractor {
-    private final FeatureRecipe recipe;
     private final Tokenizer tokenizer;
     private final WeightedBags bags;
-    private final Columns[] columnFamilies;
+    private final DenseFamily[] columnFamilies;
     /** The index of each dense family's first column. */
     private final int[] firstColumn;
 
@@ -44,29 +48,28 @@ public final class FeatureExtractor {
     private final @Nullable LineCounts seenLines;
     private final @Nullable TextScorer scorer;
 
-    FeatureExtractor(FeatureRecipe recipe, Knowledge knowledge) {
-        this.recipe = recipe;
-        this.tokenizer = recipe.tailorings().isEmpty() ? Tokenizer.standard() : Tokenizer.with(recipe.tailorings());
-        List<Bag> bagFamilies = new ArrayList<>();
-        List<Columns> families = new ArrayList<>();
+    FeatureExtractor(
+            Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting, Knowledge knowledge) {
+        this.tokenizer = tailorings.isEmpty() ? Tokenizer.standard() : Tokenizer.with(tailorings);
+        List<SparseFamily> bagFamilies = new ArrayList<>();
+        List<DenseFamily> denseFamilies = new ArrayList<>();
         List<Column> all = new ArrayList<>();
-        int[] firsts = new int[recipe.families().size()];
-        for (FeatureFamily family : recipe.families()) {
-            if (family instanceof Bag bag) {
+        int[] firsts = new int[families.size()];
+        for (FeatureFamily family : families) {
+            if (family instanceof SparseFamily bag) {
                 bagFamilies.add(bag);
-            } else if (family instanceof Columns some) {
+            } else if (family instanceof DenseFamily some) {
                 some.requireKnowledge(knowledge);
-                firsts[families.size()] = all.size();
-                families.add(some);
+                firsts[denseFamilies.size()] = all.size();
+                denseFamilies.add(some);
                 all.addAll(some.columns());
-            } else if (family instanceof Terms selected) {
+            } else if (family instanceof TermColumns selected) {
                 termNames.addAll(selected.names());
                 selected.keys().forEach(key -> terms.put(key, terms.size()));
             }
         }
-        this.bags = new WeightedBags(
-                bagFamilies, recipe.weighting(), knowledge.idf().orElse(null));
-        this.columnFamilies = families.toArray(new Columns[0]);
+        this.bags = new WeightedBags(bagFamilies, weighting, knowledge.idf().orElse(null));
+        this.columnFamilies = denseFamilies.toArray(new DenseFamily[0]);
         this.firstColumn = firsts;
         this.columns = all.toArray(new Column[0]);
         this.lexicon = knowledge.lexicon().map(Lexicon::table).orElse(null);
@@ -74,9 +77,9 @@ public final class FeatureExtractor {
         this.scorer = knowledge.scorer().orElse(null);
     }
 
-    /** {@return the recipe that this extractor was compiled from} */
-    public FeatureRecipe recipe() {
-        return recipe;
+    /** {@return whether the recipe has pretrained vectors} */
+    public boolean hasVectors() {
+        return Arrays.stream(columnFamilies).anyMatch(VectorColumns.class::isInstance);
     }
 
     /** {@return the tokenizer with the recipe's tailorings} */
@@ -115,19 +118,6 @@ public final class FeatureExtractor {
     }
 
     /**
-     * Works like {@link #extract(Page, int, FeatureVector)} on a tokenized article.
-     *
-     * @param article the tokenized article
-     * @param paragraph the index of the paragraph
-     * @param into the vector to overwrite
-     */
-    public void extract(TokenizedArticle article, int paragraph, FeatureVector into) {
-        Page page = into.page();
-        page.open(article);
-        extract(page, paragraph, into);
-    }
-
-    /**
      * Collects the names of all features that {@link #extract(Page, int, FeatureVector)} can produce for a paragraph.
      *
      * @param page the open article
@@ -143,17 +133,13 @@ public final class FeatureExtractor {
         }
     }
 
-    /**
-     * Works like {@link #extract(Page, int, FeatureNames)} on a tokenized article.
-     *
-     * @param article the tokenized article
-     * @param paragraph the index of the paragraph
-     * @param names the collection to add to
-     */
-    public void extract(TokenizedArticle article, int paragraph, FeatureNames names) {
+    /** Returns the names of all features that a paragraph with this text can have. They do not depend on its article. */
+    public FeatureNames names(String paragraph) {
         Page page = new Page();
-        page.open(article);
-        extract(page, paragraph, names);
+        page.open(paragraph, tokenizer);
+        FeatureNames names = new FeatureNames();
+        extract(page, 0, names);
+        return names;
     }
 
     /** {@return the names of the dense features, in the order that {@link #fill} writes them} */
@@ -188,7 +174,7 @@ public final class FeatureExtractor {
     public void fillTextScores(Page page, int paragraph, float[] into) {
         attach(page);
         for (int i = 0; i < columnFamilies.length; i++) {
-            if (columnFamilies[i] instanceof FeatureFamily.TextScores) {
+            if (columnFamilies[i] instanceof TextScoreColumns) {
                 columnFamilies[i].fill(page, paragraph, into, firstColumn[i]);
             }
         }

@@ -1,5 +1,6 @@
 package org.parasift.features.internal.recipe;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -7,12 +8,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.family.FeatureFamily;
-import org.parasift.features.internal.family.FeatureFamily.Neighbours;
-import org.parasift.features.internal.family.FeatureFamily.Position;
-import org.parasift.features.internal.family.FeatureFamily.Repetition;
-import org.parasift.features.internal.family.FeatureFamily.Runs;
-import org.parasift.features.internal.family.FeatureFamily.Shape;
-import org.parasift.features.internal.family.FeatureFamily.WordGrams;
+import org.parasift.features.internal.family.NeighbourColumns;
+import org.parasift.features.internal.family.PositionColumns;
+import org.parasift.features.internal.family.RepetitionColumns;
+import org.parasift.features.internal.family.RunColumns;
+import org.parasift.features.internal.family.ShapeColumns;
+import org.parasift.features.internal.family.VectorColumns;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.sparse.Idf;
 import org.parasift.features.internal.sparse.Orders;
@@ -39,6 +41,12 @@ import org.parasift.token.Tailoring;
  * @param weighting the weighting of sparse features; dense features are not weighted
  */
 public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting) {
+    /** The suffix of a recipe name that adds pretrained vectors. */
+    public static final String WITH_VECTORS = "+vectors";
+
+    /** The length of a text's vector; its word features have length 1. Accuracy is flat from 0.5 to 1 and falls beyond. */
+    private static final double VECTOR_SCALE = 0.7;
+
     /**
      * Validates the families and copies the collections.
      *
@@ -71,11 +79,11 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
                 EnumSet.of(Tailoring.ACCENT_APOSTROPHE),
                 List.of(
                         new WordGrams(Orders.of(1, 2)),
-                        new Shape(),
-                        new Position(),
-                        new Neighbours(),
-                        new Runs(),
-                        new Repetition()),
+                        new ShapeColumns(),
+                        new PositionColumns(),
+                        new NeighbourColumns(),
+                        new RunColumns(),
+                        new RepetitionColumns()),
                 Weighting.BINARY_L2);
     }
 
@@ -86,47 +94,79 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
     }
 
     /**
-     * Parses the output of {@link #toString()}.
-     *
-     * @param text the recipe
-     * @return the parsed recipe
-     * @throws IllegalArgumentException if the text is malformed; the message names the line and what was expected
+     * Looks up a name of the option {@code --recipe}: {@code articles}, {@code texts} or {@code words}, optionally followed by
+     * {@value #WITH_VECTORS}. Unlike {@link #texts()}, the last two are weighted by tf-idf.
      */
-    public static FeatureRecipe parse(String text) {
-        return parse(text, List.of());
+    public static Optional<FeatureRecipe> named(String name) {
+        if (name.endsWith(WITH_VECTORS)) {
+            return named(name.substring(0, name.length() - WITH_VECTORS.length()))
+                    .map(recipe -> recipe.withVectors(VectorTable.builtIn(), true));
+        }
+        return switch (name) {
+            case "articles" -> Optional.of(articles());
+            // Tf-idf raises the held-out accuracy on AG News from 0.88 to 0.91.
+            case "texts" -> Optional.of(texts().with(Weighting.TFIDF));
+            case "words" ->
+                Optional.of(new FeatureRecipe(Set.of(), List.of(new WordGrams(Orders.of(1))), Weighting.TFIDF));
+            default -> Optional.empty();
+        };
     }
 
     /**
-     * Parses a recipe that may name a custom vector table.
+     * Parses what a user types: a {@linkplain #named name}, or clauses on any number of lines, of which only a family is required.
      *
-     * @param text the recipe
-     * @param tables the tables that it may name, in addition to the built-in one
-     * @return the parsed recipe
+     * @throws IllegalArgumentException if the text is malformed; the message names the line and what was expected
+     */
+    public static FeatureRecipe parse(String text) {
+        return named(text.strip()).orElseGet(() -> of(new RecipeParser(text, List.of()).parse()));
+    }
+
+    /**
+     * Parses a stored recipe, which must be as complete as {@link #toString()} writes it.
+     *
+     * @param tables the custom vector tables that it may name
      * @throws IllegalArgumentException if the text is malformed or names another table
      */
     public static FeatureRecipe parse(String text, List<VectorTable> tables) {
-        RecipeParser.Parts parts = new RecipeParser(text, tables).parse();
+        return of(new RecipeParser(text, tables).parseComplete());
+    }
+
+    private static FeatureRecipe of(RecipeParser.Parts parts) {
         return new FeatureRecipe(parts.tailorings(), parts.families(), parts.weighting());
     }
 
-    /** {@return the table of the {@link FeatureFamily.Vectors} family, if the recipe has one} */
+    /** {@return the table of the {@code VectorColumns} family, if the recipe has one} */
     public Optional<VectorTable> vectorTable() {
         for (FeatureFamily family : families) {
-            if (family instanceof FeatureFamily.Vectors vectors) {
+            if (family instanceof VectorColumns vectors) {
                 return Optional.of(vectors.table());
             }
         }
         return Optional.empty();
     }
 
-    /**
-     * {@return the sentence encoder that computes the vectors, if there is one; internal to Parasift}
-     *
-     * @hidden
-     */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
+    /** {@return the sentence encoder that computes the vectors, if there is one} */
     public Optional<SentenceEncoder> encoder() {
         return vectorTable().flatMap(VectorTable::encoder);
+    }
+
+    /**
+     * Returns a copy with pretrained vectors added, or with its vector table replaced.
+     *
+     * @param signed false for a trainer that requires non-negative features
+     */
+    public FeatureRecipe withVectors(VectorTable table, boolean signed) {
+        List<FeatureFamily> all = new ArrayList<>();
+        VectorColumns vectors = new VectorColumns(table, VECTOR_SCALE, signed);
+        for (FeatureFamily family : families) {
+            if (family instanceof VectorColumns own) {
+                vectors = new VectorColumns(table, own.scale(), own.signed() && signed);
+            } else {
+                all.add(family);
+            }
+        }
+        all.add(vectors);
+        return new FeatureRecipe(tailorings, all, weighting);
     }
 
     /**
@@ -148,7 +188,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
         return new FeatureRecipe(tailorings, List.of(new WordGrams(Orders.of(1))), Weighting.SUBLINEAR_L2);
     }
 
-    /** {@return an extractor without learned data, for which every idf is 1} */
+    /** {@return an extractor without learned data, which suffices for names and counts; it applies no IDF} */
     public FeatureExtractor compile() {
         return compile(Knowledge.NONE);
     }
@@ -169,7 +209,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      * @throws IllegalArgumentException if required data is missing
      */
     public FeatureExtractor compile(Knowledge knowledge) {
-        return new FeatureExtractor(this, knowledge);
+        return new FeatureExtractor(tailorings, families, weighting, knowledge);
     }
 
     @Override

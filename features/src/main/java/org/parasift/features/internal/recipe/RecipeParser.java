@@ -1,223 +1,154 @@
 package org.parasift.features.internal.recipe;
 
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
+import static org.parasift.features.internal.recipe.ClauseSplitter.RECIPE;
+import static org.parasift.features.internal.recipe.ClauseSplitter.TOKENS;
+import static org.parasift.features.internal.recipe.ClauseSplitter.WEIGHTING;
+
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.family.FeatureFamily;
-import org.parasift.features.internal.family.FeatureFamily.CharGrams;
-import org.parasift.features.internal.family.FeatureFamily.Cohesion;
-import org.parasift.features.internal.family.FeatureFamily.Cues;
-import org.parasift.features.internal.family.FeatureFamily.Meaning;
-import org.parasift.features.internal.family.FeatureFamily.Neighbours;
-import org.parasift.features.internal.family.FeatureFamily.Passages;
-import org.parasift.features.internal.family.FeatureFamily.Position;
-import org.parasift.features.internal.family.FeatureFamily.Repetition;
-import org.parasift.features.internal.family.FeatureFamily.Runs;
-import org.parasift.features.internal.family.FeatureFamily.Shape;
-import org.parasift.features.internal.family.FeatureFamily.SiteMemory;
-import org.parasift.features.internal.family.FeatureFamily.Terms;
-import org.parasift.features.internal.family.FeatureFamily.TextScores;
-import org.parasift.features.internal.family.FeatureFamily.Vectors;
-import org.parasift.features.internal.family.FeatureFamily.WordGrams;
-import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tailoring;
 
-/** Parses a recipe line by line. Errors name the line and what was expected. */
+/** Interprets the clauses of a recipe. Errors name the line, the clause and what was expected. */
 final class RecipeParser {
     static final String HEAD = "recipe 1";
 
-    /** The families that are matched by their exact line. Register new families here. */
-    private static final List<FeatureFamily> WITHOUT_PARAMETERS = List.of(
-            new Shape(),
-            new Position(),
-            new Position(false),
-            new Neighbours(),
-            new Runs(),
-            new Repetition(),
-            new Cohesion(),
-            new Cues(),
-            new Meaning(),
-            new Passages(),
-            new SiteMemory());
+    private static final String WEIGHTING_USAGE = "weighting tf=binary|count|sublinear idf=yes|no norm=l2|none";
 
-    private static final String WORDS = "words orders=";
-    private static final String EDGES = " edges=yes";
-    private static final String CHARS = "chars orders=";
-    private static final Pattern TEXT_SCORES =
-            Pattern.compile("text-scores names=([^ ]+)(?: article=([^ ]+))?(?: around=([^ ]+))?");
-
-    private static final Pattern VECTORS =
-            Pattern.compile("vectors(?: table=([^ ]+))?(?: scale=([0-9]+(?:\\.[0-9]+)?(?:E-?[0-9]+)?))?( signed=no)?");
-
+    private final List<Clause> clauses;
     private final List<VectorTable> tables;
-    private final List<String> lines;
-    /** The current line number, starting at 1. */
-    private int line;
 
+    private final Set<Tailoring> tailorings = EnumSet.noneOf(Tailoring.class);
+    private final List<FeatureFamily> families = new ArrayList<>();
+    private Weighting weighting = Weighting.BINARY;
+
+    /** Splits a recipe that may name one of the custom tables. */
     RecipeParser(String text, List<VectorTable> tables) {
+        this.clauses = ClauseSplitter.split(text);
         this.tables = tables;
-        lines = text.strip().lines().toList();
     }
 
     record Parts(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting) {}
 
+    /** Parses what a user types. Only a family is required, and the clauses may come in any order. */
     Parts parse() {
-        if (!next("'" + HEAD + "'").equals(HEAD)) {
-            throw wrong("'" + HEAD + "'");
-        }
-        Set<Tailoring> tailorings = tailorings(next("'tokens …'"));
-        List<FeatureFamily> families = new ArrayList<>();
-        String text = next("a feature family");
-        while (!text.startsWith("weighting ")) {
-            FeatureFamily family = family(text);
-            if (families.stream().anyMatch(family.getClass()::isInstance)) {
-                throw wrong("each family once");
+        for (Clause clause : clauses) {
+            if (clause.is(RECIPE)) {
+                readHead(clause);
+            } else if (clause.is(TOKENS)) {
+                readTailorings(clause);
+            } else if (clause.is(WEIGHTING)) {
+                readWeighting(clause);
+            } else {
+                readFamily(clause);
             }
-            families.add(family);
-            text = next("a feature family or 'weighting …'");
         }
         if (families.isEmpty()) {
-            throw wrong("a feature family before the weighting");
-        }
-        Weighting weighting = weighting(text);
-        if (line < lines.size()) {
-            line++;
-            throw wrong("nothing after the weighting");
+            throw new IllegalArgumentException(
+                    "the recipe has no feature family (expected one such as words orders=1,2)");
         }
         return new Parts(tailorings, families, weighting);
     }
 
-    private String next(String expected) {
-        line++;
-        if (line > lines.size()) {
+    /** Parses a stored recipe, which has every clause in its place. A default must not hide that one is lost. */
+    Parts parseComplete() {
+        Clause head = clause(0, "'" + HEAD + "'");
+        if (!head.toString().equals(HEAD)) {
+            throw head.wrong("'" + HEAD + "'");
+        }
+        Clause tokens = clause(1, "'tokens …'");
+        if (!tokens.is(TOKENS)) {
+            throw tokens.wrong("'tokens' and the names of tailorings");
+        }
+        if (clause(2, "a feature family").is(WEIGHTING)) {
+            throw clauses.get(2).wrong("a feature family before the weighting");
+        }
+        int last = 3;
+        while (!clause(last, "a feature family or 'weighting …'").is(WEIGHTING)) {
+            last++;
+        }
+        if (last + 1 < clauses.size()) {
+            throw clauses.get(last + 1).wrong("nothing after the weighting");
+        }
+        Parts parts = parse();
+        if (!clauses.get(last).toString().equals(weighting.line())) {
+            throw clauses.get(last).wrong(WEIGHTING_USAGE);
+        }
+        return parts;
+    }
+
+    private Clause clause(int index, String expected) {
+        if (index == clauses.size()) {
+            int line = index == 0 ? 1 : clauses.get(index - 1).line() + 1;
             throw new IllegalArgumentException("recipe line " + line + ": missing (expected " + expected + ")");
         }
-        return lines.get(line - 1);
+        return clauses.get(index);
     }
 
-    private IllegalArgumentException wrong(String expected) {
-        return new IllegalArgumentException(
-                "recipe line " + line + ": '" + lines.get(line - 1) + "' (expected " + expected + ")");
+    /** Accepts the head, and the heading {@code recipe} that {@code inspect} prints above it. */
+    private static void readHead(Clause clause) {
+        if (!List.of(HEAD, RECIPE).contains(clause.toString())) {
+            throw clause.wrong("'" + HEAD + "'");
+        }
     }
 
-    private Set<Tailoring> tailorings(String text) {
-        List<String> words = List.of(text.split(" ", -1));
-        if (!words.get(0).equals("tokens")) {
-            throw wrong("'tokens' and the names of tailorings");
-        }
-        Map<String, Tailoring> known = new LinkedHashMap<>();
-        for (Tailoring tailoring : Tailoring.values()) {
-            known.put(Weighting.named(tailoring), tailoring);
-        }
-        Set<Tailoring> found = EnumSet.noneOf(Tailoring.class);
-        for (String word : words.subList(1, words.size())) {
-            Tailoring tailoring = known.get(word);
-            if (tailoring == null || !found.add(tailoring)) {
-                throw wrong(
-                        "tailorings among " + String.join(", ", known.keySet()) + ", each once, not '" + word + "'");
+    private void readTailorings(Clause clause) {
+        List<String> known = names(Tailoring.values());
+        for (String word : clause.rest()) {
+            if (!known.contains(word) || !tailorings.add(Tailoring.values()[known.indexOf(word)])) {
+                throw clause.wrong("tailorings among " + String.join(", ", known) + ", each once, not '" + word + "'");
             }
         }
-        return found;
     }
 
-    private FeatureFamily family(String text) {
-        List<String> known = new ArrayList<>();
-        for (FeatureFamily family : WITHOUT_PARAMETERS) {
-            if (family.line().equals(text)) {
-                return family;
-            }
-            known.add(family.line());
-        }
+    private void readWeighting(Clause clause) {
         try {
-            if (text.startsWith(WORDS)) {
-                boolean edges = text.endsWith(EDGES);
-                int end = text.length() - (edges ? EDGES.length() : 0);
-                return new WordGrams(Orders.parse(text.substring(WORDS.length(), end)), edges);
-            }
-            if (text.startsWith(CHARS)) {
-                return new CharGrams(Orders.parse(text.substring(CHARS.length())));
-            }
-            if (text.startsWith("text-scores ")) {
-                return textScores(text);
-            }
-            if (text.startsWith("vectors")) {
-                return vectors(text);
-            }
-            if (text.startsWith("terms ")) {
-                return terms(text);
-            }
+            Weighting.Tf tf = Weighting.Tf.values()[clause.choice("tf", names(Weighting.Tf.values()), 0)];
+            boolean l2 = clause.choice("norm", List.of("none", "l2"), 0) == 1;
+            weighting = new Weighting(tf, clause.flag("idf", false), l2);
+            clause.requireAllRead();
+        } catch (Clause.Malformed e) {
+            throw clause.wrong(WEIGHTING_USAGE);
+        }
+    }
+
+    private void readFamily(Clause clause) {
+        FamilySyntax syntax = FamilySyntax.of(clause.keyword());
+        if (syntax == null) {
+            List<String> known = Arrays.stream(FamilySyntax.values())
+                    .map(FamilySyntax::keyword)
+                    .toList();
+            throw clause.wrong("tokens, weighting or a feature family: " + String.join(", ", known));
+        }
+        FeatureFamily family = read(syntax, clause);
+        if (families.stream().anyMatch(family.getClass()::isInstance)) {
+            throw clause.wrong("each family once");
+        }
+        families.add(family);
+    }
+
+    private FeatureFamily read(FamilySyntax syntax, Clause clause) {
+        try {
+            FeatureFamily family = syntax.read(clause, tables);
+            clause.requireAllRead();
+            return family;
+        } catch (Clause.Malformed e) {
+            throw clause.wrong(syntax.usage());
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("recipe line " + line + ": " + e.getMessage(), e);
+            throw new IllegalArgumentException("recipe line " + clause.line() + ": " + e.getMessage(), e);
         }
-        throw wrong("words orders=…, chars orders=…, text-scores names=…, vectors, " + String.join(", ", known)
-                + " or weighting …");
     }
 
-    private Vectors vectors(String text) {
-        Matcher matcher = VECTORS.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' (expected vectors table=NAME scale=NUMBER signed=no; each parameter is optional)");
-        }
-        String name = matcher.group(1) == null ? VectorTable.BUILT_IN : matcher.group(1);
-        VectorTable table = VectorTable.builtIn(name)
-                .or(() -> tables.stream()
-                        .filter(known -> known.name().equals(name))
-                        .findFirst())
-                .orElseThrow(() -> new IllegalArgumentException("vector table '" + name + "' (expected "
-                        + VectorTable.BUILT_IN + ", or a table that is supplied with the recipe)"));
-        String scale = matcher.group(2);
-        return new Vectors(table, scale == null ? 1 : Double.parseDouble(scale), matcher.group(3) == null);
-    }
-
-    private static Terms terms(String text) {
-        List<Long> keys = new ArrayList<>();
+    private static List<String> names(Enum<?>[] constants) {
         List<String> names = new ArrayList<>();
-        for (String term : text.substring("terms ".length()).split(" ", -1)) {
-            int equals = term.indexOf('=');
-            if (equals < 0) {
-                throw new IllegalArgumentException("term '" + term + "' (expected KEY=NAME)");
-            }
-            keys.add(Long.parseUnsignedLong(term.substring(0, equals), 16));
-            names.add(URLDecoder.decode(term.substring(equals + 1), StandardCharsets.UTF_8));
+        for (Enum<?> constant : constants) {
+            names.add(Weighting.named(constant));
         }
-        return new Terms(keys, names);
-    }
-
-    private static TextScores textScores(String text) {
-        Matcher matcher = TEXT_SCORES.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text
-                    + "' (expected text-scores names=A,B article=A around=B; article and around are optional)");
-        }
-        return new TextScores(names(matcher.group(1)), names(matcher.group(2)), names(matcher.group(3)));
-    }
-
-    private static List<String> names(@Nullable String names) {
-        return names == null ? List.of() : List.of(names.split(",", -1));
-    }
-
-    private Weighting weighting(String text) {
-        for (Weighting.Tf tf : Weighting.Tf.values()) {
-            for (boolean idf : new boolean[] {false, true}) {
-                for (boolean l2 : new boolean[] {false, true}) {
-                    Weighting weighting = new Weighting(tf, idf, l2);
-                    if (weighting.line().equals(text)) {
-                        return weighting;
-                    }
-                }
-            }
-        }
-        throw wrong("weighting tf=binary|count|sublinear idf=yes|no norm=l2|none");
+        return names;
     }
 }

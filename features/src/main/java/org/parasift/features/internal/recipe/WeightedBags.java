@@ -2,8 +2,8 @@ package org.parasift.features.internal.recipe;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.internal.family.FeatureFamily.Bag;
-import org.parasift.features.internal.family.FeatureFamily.WordGrams;
+import org.parasift.features.internal.family.SparseFamily;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.features.internal.sparse.FeatureVector;
@@ -12,12 +12,12 @@ import org.parasift.features.internal.sparse.Weighting;
 
 /** Counts the features of a recipe's bag families and weighs them. Immutable and thread-safe. */
 final class WeightedBags {
-    private final Bag[] bags;
+    private final SparseFamily[] bags;
     private final Weighting weighting;
     private final @Nullable Idf idf;
 
-    WeightedBags(List<Bag> bags, Weighting weighting, @Nullable Idf idf) {
-        this.bags = bags.toArray(new Bag[0]);
+    WeightedBags(List<SparseFamily> bags, Weighting weighting, @Nullable Idf idf) {
+        this.bags = bags.toArray(new SparseFamily[0]);
         this.weighting = weighting;
         this.idf = weighting.idf() ? idf : null;
     }
@@ -25,7 +25,7 @@ final class WeightedBags {
     /** Writes the weighted features of a paragraph. */
     void extract(Page page, int paragraph, FeatureVector into) {
         into.clear();
-        for (Bag bag : bags) {
+        for (SparseFamily bag : bags) {
             bag.count(page, paragraph, into);
         }
         weigh(into);
@@ -37,7 +37,7 @@ final class WeightedBags {
 
     /** Adds the names of the features of a paragraph; {@code words} are the folded texts of its tokens. */
     void names(Page page, int paragraph, List<String> words, FeatureNames into) {
-        for (Bag bag : bags) {
+        for (SparseFamily bag : bags) {
             bag.names(page, paragraph, words, into);
         }
     }

@@ -5,7 +5,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.hash.KeyIndex;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.page.Page;
 
 /**
  * A sparse vector of feature keys and values, in order of first occurrence. Reusable and not thread-safe. Its buffers
@@ -13,14 +12,14 @@ import org.parasift.features.internal.page.Page;
  */
 public final class FeatureVector {
     private int size;
-    private long[] keys = new long[512];
-    private float[] values = new float[512];
+    private long[] keys;
+    private float[] values;
 
     /**
      * A hash set of the keys. A slot holds {@code base + 1 + index}, so raising {@code base} clears it. It uses the
      * vector's key array, because a separate copy costs a fifth of the counting time.
      */
-    private int[] slots = new int[1024];
+    private int[] slots;
 
     private int base;
     /** The index in which all features have been looked up, or null. */
@@ -30,10 +29,29 @@ public final class FeatureVector {
     private long[] entries = new long[0];
 
     private float[] columns = new float[0];
-    private @Nullable Page page;
 
     /** Creates an empty vector. */
-    public FeatureVector() {}
+    public FeatureVector() {
+        this(512);
+    }
+
+    /** The capacity must be a power of two. */
+    private FeatureVector(int capacity) {
+        keys = new long[capacity];
+        values = new float[capacity];
+        slots = new int[2 * capacity];
+    }
+
+    /** Returns a copy without the features whose value is 0, in buffers that are no larger than it needs. */
+    public FeatureVector withoutZeros() {
+        FeatureVector copy = new FeatureVector(2 * Integer.highestOneBit(size | 1));
+        for (int i = 0; i < size; i++) {
+            if (values[i] != 0) {
+                copy.add(keys[i], values[i]);
+            }
+        }
+        return copy;
+    }
 
     /** {@return the number of distinct features} */
     public int size() {
@@ -179,14 +197,6 @@ public final class FeatureVector {
             columns = new float[count];
         }
         return columns;
-    }
-
-    /** Returns a reusable page, so that each tokenized article is analysed only once. */
-    public Page page() {
-        if (page == null) {
-            page = new Page();
-        }
-        return page;
     }
 
     private void append(long key, float value) {

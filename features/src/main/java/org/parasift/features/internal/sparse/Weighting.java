@@ -32,6 +32,11 @@ public record Weighting(Tf tf, boolean idf, boolean l2) {
     /** Sublinear term frequency without idf, L2-normalized. */
     public static final Weighting SUBLINEAR_L2 = new Weighting(Tf.SUBLINEAR, false, true);
 
+    /** Returns this weighting with IDF. The default, {@link #BINARY}, becomes standard tf-idf. */
+    public Weighting withIdf() {
+        return equals(BINARY) ? TFIDF : new Weighting(tf, true, l2);
+    }
+
     /** Returns the line that represents this weighting in a recipe. */
     public String line() {
         return "weighting tf=" + named(tf) + " idf=" + (idf ? "yes" : "no") + " norm=" + (l2 ? "l2" : "none");

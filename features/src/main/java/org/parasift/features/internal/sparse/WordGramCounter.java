@@ -1,7 +1,6 @@
 package org.parasift.features.internal.sparse;
 
 import java.util.Arrays;
-import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.hash.KeyIndex;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.Buffers;
@@ -9,7 +8,7 @@ import org.parasift.features.internal.text.Vocabulary;
 import org.parasift.token.Tokens;
 
 /**
- * Counts and looks up unigrams and bigrams faster than {@link FeatureFamily.WordGrams#count}, with the same features in
+ * Counts and looks up unigrams and bigrams faster than {@code WordGrams.count}, with the same features in
  * the same order. Each distinct word is looked up once per article, and a paragraph's bigrams in one batch. Repeated
  * bigrams are found by following the earlier occurrences of their first word. Reusable and not thread-safe.
  */

@@ -1,7 +1,6 @@
 package org.parasift.features.internal.text;
 
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
@@ -22,28 +21,7 @@ public final class ArticleText {
     /** The first token of each paragraph, followed by the total number of tokens. */
     private int[] firstToken = new int[65];
 
-    private final Tokens ownTokens = new Tokens();
-    private Tokens tokens = ownTokens;
-    private @Nullable TokenizedArticle source;
-
-    /** Tests whether this text was read from that same object. */
-    public boolean isOf(TokenizedArticle tokenized) {
-        return source == tokenized;
-    }
-
-    /** Reads a tokenized article, reusing its tokens unless normalization moves characters. */
-    public void read(TokenizedArticle tokenized) {
-        if (copy(tokenized.article())) {
-            tokenize(tokenized.tokenizer());
-        } else {
-            tokens = tokenized.tokens();
-            for (int p = 0; p < paragraphs; p++) {
-                firstToken[p] = tokenized.first(p);
-                firstToken[p + 1] = tokenized.end(p);
-            }
-        }
-        source = tokenized;
-    }
+    private final Tokens tokens = new Tokens();
 
     /** Copies and tokenizes an article. */
     public void read(Article article, Tokenizer tokenizer) {
@@ -119,17 +97,14 @@ public final class ArticleText {
         return firstToken[paragraph + 1];
     }
 
-    /** Copies an article without tokenizing it. Returns whether normalization moved any characters. */
-    public boolean copy(Article article) {
+    /** Copies an article without tokenizing it. */
+    public void copy(Article article) {
         reserve(article.text().length(), article.paragraphs().size());
         article.text().getChars(0, length, chars, 0);
-        boolean changed = false;
         for (int p = 0; p < paragraphs; p++) {
             Paragraph paragraph = article.paragraphs().get(p);
             setParagraph(p, paragraph.start(), paragraph.end(), paragraph.block());
-            changed |= end[p] != paragraph.end();
         }
-        return changed;
     }
 
     /** Normalizes the paragraph, so that invisible characters and the encoding of accents do not affect features. */
@@ -146,7 +121,6 @@ public final class ArticleText {
 
     /** Tokenizes the text that was copied last. */
     public void tokenize(Tokenizer tokenizer) {
-        tokens = ownTokens;
         tokens.clear();
         for (int p = 0; p < paragraphs; p++) {
             firstToken[p] = tokens.size();
@@ -156,7 +130,6 @@ public final class ArticleText {
     }
 
     private void reserve(int newLength, int newParagraphs) {
-        source = null;
         length = newLength;
         if (chars.length < length) {
             chars = new char[Math.max(length, 2 * chars.length)];

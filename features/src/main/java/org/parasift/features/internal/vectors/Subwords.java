@@ -107,9 +107,7 @@ public final class Subwords {
      * @param from the first token
      * @param to the token after the last
      * @param sink receives the entries in order
-     * @hidden
      */
-    @SuppressWarnings({"exports", "InvalidBlockTag"}) // only for Parasift's other jars; Javadoc supports the tag
     public void split(ArticleEntries article, WordEntries.Field field, int from, int to, Sink sink) {
         Tokens tokens = article.text().tokens();
         WordEntries words = article.table();

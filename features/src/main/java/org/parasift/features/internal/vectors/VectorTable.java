@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -27,8 +26,6 @@ import org.parasift.token.Tokens;
  * the sum of its entries' vectors, so the length of a vector is its weight. Immutable and thread-safe.
  *
  * <p>The table of a model from {@code train --encoder} has no rows. Its sentence encoder computes the vector of each text.
- *
- * @see FeatureFamily.Vectors
  */
 public final class VectorTable {
     /** The name of the table that new models use. Models refer to a built-in table by name, so its contents never change. */
@@ -158,13 +155,11 @@ public final class VectorTable {
     }
 
     /**
-     * Creates the table that stands for a sentence encoder in a recipe. Internal to Parasift.
+     * Creates the table that stands for a sentence encoder in a recipe.
      *
      * @param encoder the encoder
      * @return a table without rows
-     * @hidden
      */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static VectorTable ofEncoder(SentenceEncoder encoder) {
         return new VectorTable(encoder);
     }
@@ -197,11 +192,8 @@ public final class VectorTable {
     }
 
     /**
-     * {@return the sentence encoder that this table stands for, if any; internal to Parasift}
-     *
-     * @hidden
+     * {@return the sentence encoder that this table stands for, if any}
      */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public Optional<SentenceEncoder> encoder() {
         return Optional.ofNullable(encoder);
     }

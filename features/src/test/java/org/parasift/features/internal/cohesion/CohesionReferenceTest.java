@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.features.internal.family.Column;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.DenseFamily;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.page.Page;
@@ -180,7 +180,7 @@ class CohesionReferenceTest {
 
     private static void check(float[] row, String column, float expected, Offset<Float> offset) {
         List<String> columns = RECIPE.families().stream()
-                .flatMap(family -> ((FeatureFamily.Columns) family).columns().stream())
+                .flatMap(family -> ((DenseFamily) family).columns().stream())
                 .map(Column::name)
                 .toList();
         assertThat(row[columns.indexOf(column)]).as(column).isCloseTo(expected, offset);

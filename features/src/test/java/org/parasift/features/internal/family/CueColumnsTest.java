@@ -27,8 +27,7 @@ class CueColumnsTest {
                 "Follow us on Twitter                               | cues:any-share | 0.5",
             })
     void cuesAreCounted(String text, String column, float count) {
-        FeatureExtractor extractor =
-                new FeatureRecipe(Set.of(), List.of(new FeatureFamily.Cues()), Weighting.BINARY).compile();
+        FeatureExtractor extractor = new FeatureRecipe(Set.of(), List.of(new CueColumns()), Weighting.BINARY).compile();
         Page page = new Page();
         page.open(text, extractor.tokenizer());
         float[] row = new float[extractor.columns().size()];

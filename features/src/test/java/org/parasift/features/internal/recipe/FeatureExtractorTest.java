@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.features.Allocation;
-import org.parasift.features.internal.family.FeatureFamily.CharGrams;
-import org.parasift.features.internal.family.FeatureFamily.Cohesion;
-import org.parasift.features.internal.family.FeatureFamily.Meaning;
-import org.parasift.features.internal.family.FeatureFamily.Neighbours;
-import org.parasift.features.internal.family.FeatureFamily.Passages;
-import org.parasift.features.internal.family.FeatureFamily.Position;
-import org.parasift.features.internal.family.FeatureFamily.Repetition;
-import org.parasift.features.internal.family.FeatureFamily.Runs;
-import org.parasift.features.internal.family.FeatureFamily.Shape;
-import org.parasift.features.internal.family.FeatureFamily.SiteMemory;
-import org.parasift.features.internal.family.FeatureFamily.TextScores;
-import org.parasift.features.internal.family.FeatureFamily.WordGrams;
+import org.parasift.features.internal.family.CharGrams;
+import org.parasift.features.internal.family.CohesionColumns;
+import org.parasift.features.internal.family.MeaningColumns;
+import org.parasift.features.internal.family.MemoryColumns;
+import org.parasift.features.internal.family.NeighbourColumns;
+import org.parasift.features.internal.family.PassageColumns;
+import org.parasift.features.internal.family.PositionColumns;
+import org.parasift.features.internal.family.RepetitionColumns;
+import org.parasift.features.internal.family.RunColumns;
+import org.parasift.features.internal.family.ShapeColumns;
+import org.parasift.features.internal.family.TextScoreColumns;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
@@ -101,7 +101,13 @@ class FeatureExtractorTest {
     void columnsBecomeReadableFlags(String text, String expected) {
         FeatureRecipe recipe = new FeatureRecipe(
                 EnumSet.noneOf(org.parasift.token.Tailoring.class),
-                List.of(new Shape(), new Position(), new Neighbours(), new Runs(), new Repetition(), new Cohesion()),
+                List.of(
+                        new ShapeColumns(),
+                        new PositionColumns(),
+                        new NeighbourColumns(),
+                        new RunColumns(),
+                        new RepetitionColumns(),
+                        new CohesionColumns()),
                 Weighting.BINARY);
         Article article = ParagraphSplitter.split("a", text.replace('|', '\n'));
         Set<String> found = features(recipe, article, article.paragraphs().size() - 1);
@@ -136,10 +142,9 @@ class FeatureExtractorTest {
             for (int i = 0; i < words; i++) {
                 text.append("w").append(Integer.toString(i, 36)).append(i % 40 == 39 ? ".\n" : " ");
             }
-            TokenizedArticle article =
-                    TokenizedArticle.of(ParagraphSplitter.split("a", text.toString()), extractor.tokenizer());
+            Page article = open(ParagraphSplitter.split("a", text.toString()), extractor);
             FeatureVector vector = new FeatureVector();
-            for (int p = 0; p < article.article().paragraphs().size(); p++) {
+            for (int p = 0; p < article.paragraphs(); p++) {
                 extractor.extract(article, p, vector);
                 assertThat(vector.size()).as("%s words, paragraph %s", words, p).isPositive();
             }
@@ -151,13 +156,14 @@ class FeatureExtractorTest {
         FeatureExtractor extractor = everything(Weighting.TFIDF).compile(knowledge());
         Random random = new Random(8);
         FeatureVector reused = new FeatureVector();
+        Page page = new Page();
         for (int n = 0; n < 60; n++) {
             Article article = ParagraphSplitter.split("a", randomText(random, 1 + random.nextInt(n == 9 ? 3000 : 300)));
-            TokenizedArticle tokenized = TokenizedArticle.of(article, extractor.tokenizer());
+            page.open(article, extractor.tokenizer());
             for (int p = 0; p < article.paragraphs().size(); p++) {
                 FeatureVector fresh = new FeatureVector();
-                extractor.extract(tokenized, p, fresh);
-                extractor.extract(tokenized, p, reused);
+                extractor.extract(open(article, extractor), p, fresh);
+                extractor.extract(page, p, reused);
                 assertThat(text(reused)).isEqualTo(text(fresh));
             }
         }
@@ -177,8 +183,7 @@ class FeatureExtractorTest {
     void idfWeighsByDocumentFrequency() {
         FeatureRecipe recipe = FeatureRecipe.texts().with(new Weighting(Weighting.Tf.BINARY, true, false));
         FeatureVector vector = new FeatureVector();
-        TokenizedArticle article = TokenizedArticle.of(
-                Article.of("a", List.of("b c")), recipe.compile().tokenizer());
+        Page article = open(Article.of("a", List.of("b c")), recipe.compile());
         recipe.compile().extract(article, 0, vector);
         Idf idf = Idf.learned(new long[] {vector.key(0), vector.key(2)}, new int[] {1, 9}, 9);
         recipe.compile(idf).extract(article, 0, vector);
@@ -208,7 +213,7 @@ class FeatureExtractorTest {
                         "recipe 1\ntokens\nwords orders=1\nweighting tf=count idf=no norm=none")
                 .compile();
         FeatureVector vector = new FeatureVector();
-        words.extract(TokenizedArticle.of(Article.of("a", List.of(text.toString())), words.tokenizer()), 0, vector);
+        words.extract(open(Article.of("a", List.of(text.toString())), words), 0, vector);
         assertThat(vector.size()).isEqualTo(2000);
         for (int i = 0; i < 2000; i++) {
             assertThat(vector.key(i)).isEqualTo(NGrams.wordKey(Tokenizer.hash("w" + i)));
@@ -306,22 +311,28 @@ class FeatureExtractorTest {
         assertThat(bytes).as("bytes for an article of 2000 words").isLessThan(64);
     }
 
+    private static Page open(Article article, FeatureExtractor extractor) {
+        Page page = new Page();
+        page.open(article, extractor.tokenizer());
+        return page;
+    }
+
     private static FeatureRecipe everything(Weighting weighting) {
         return new FeatureRecipe(
                 EnumSet.allOf(org.parasift.token.Tailoring.class),
                 List.of(
                         new WordGrams(Orders.of(1, 2, 3), true),
                         new CharGrams(Orders.of(2, 4)),
-                        new Shape(),
-                        new Position(),
-                        new Neighbours(),
-                        new Runs(),
-                        new Repetition(),
-                        new Cohesion(),
-                        new Meaning(),
-                        new Passages(),
-                        new SiteMemory(),
-                        new TextScores(List.of("even", "odd"), List.of("odd"), List.of("even"))),
+                        new ShapeColumns(),
+                        new PositionColumns(),
+                        new NeighbourColumns(),
+                        new RunColumns(),
+                        new RepetitionColumns(),
+                        new CohesionColumns(),
+                        new MeaningColumns(),
+                        new PassageColumns(),
+                        new MemoryColumns(),
+                        new TextScoreColumns(List.of("even", "odd"), List.of("odd"), List.of("even"))),
                 weighting);
     }
 
@@ -352,13 +363,13 @@ class FeatureExtractorTest {
     }
 
     private static Set<String> features(FeatureRecipe recipe, Article article, int paragraph) {
-        boolean learned = recipe.families().contains(new SiteMemory());
+        boolean learned = recipe.families().contains(new MemoryColumns());
         FeatureExtractor extractor = learned ? recipe.compile(knowledge()) : recipe.compile();
-        TokenizedArticle tokenized = TokenizedArticle.of(article, extractor.tokenizer());
+        Page page = open(article, extractor);
         FeatureNames names = new FeatureNames();
         FeatureVector vector = new FeatureVector();
-        extractor.extract(tokenized, paragraph, names);
-        extractor.extract(tokenized, paragraph, vector);
+        extractor.extract(page, paragraph, names);
+        extractor.extract(page, paragraph, vector);
         Set<String> found = new TreeSet<>();
         for (int i = 0; i < vector.size(); i++) {
             float value = vector.value(i);
@@ -371,7 +382,7 @@ class FeatureExtractorTest {
         FeatureRecipe recipe = FeatureRecipe.parse("recipe 1\ntokens\nwords orders=1\nweighting " + weighting);
         FeatureExtractor extractor = recipe.compile();
         FeatureVector vector = new FeatureVector();
-        extractor.extract(TokenizedArticle.of(article, extractor.tokenizer()), 0, vector);
+        extractor.extract(open(article, extractor), 0, vector);
         List<Float> values = new ArrayList<>();
         for (int i = 0; i < vector.size(); i++) {
             values.add(vector.value(i));

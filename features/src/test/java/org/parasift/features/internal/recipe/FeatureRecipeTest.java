@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.CharGrams;
+import org.parasift.features.internal.family.RepetitionColumns;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.token.Tailoring;
@@ -28,9 +30,9 @@ class FeatureRecipeTest {
                 new FeatureRecipe(
                         EnumSet.allOf(Tailoring.class),
                         List.of(
-                                new FeatureFamily.CharGrams(Orders.of(3, 4, 8)),
-                                new FeatureFamily.WordGrams(Orders.of(2)),
-                                new FeatureFamily.Repetition()),
+                                new CharGrams(Orders.of(3, 4, 8)),
+                                new WordGrams(Orders.of(2)),
+                                new RepetitionColumns()),
                         new Weighting(Weighting.Tf.COUNT, false, true)));
     }
 
@@ -38,6 +40,7 @@ class FeatureRecipeTest {
     @MethodSource("recipes")
     void parseAndPrintAreInverse(FeatureRecipe recipe) {
         assertThat(FeatureRecipe.parse(recipe.toString())).isEqualTo(recipe);
+        assertThat(FeatureRecipe.parse(recipe.toString(), List.of())).isEqualTo(recipe);
         assertThat(FeatureRecipe.parse(recipe.toString())).hasToString(recipe.toString());
     }
 
@@ -65,19 +68,22 @@ class FeatureRecipeTest {
             recipe 1                                    => recipe line 2: missing (expected 'tokens …')
             recipe 1␊tokens␊words orders=1              => recipe line 4: missing (expected a feature family or 'weighting …')
             recipe 1␊tokens hyphn␊shape⋯                => recipe line 2: 'tokens hyphn' (expected tailorings among
-            recipe 1␊tokens␊wrds orders=1⋯              => recipe line 3: 'wrds orders=1' (expected words orders=…, chars orders=…, text-scores
+            recipe 1␊tokens␊wrds orders=1⋯              => recipe line 3: 'wrds orders=1' (expected tokens, weighting or a feature family: words, chars,
             recipe 1␊tokens␊words orders=2,1⋯           => recipe line 3: orders '2,1' (expected ascending numbers from 1 to 8
             recipe 1␊tokens␊words orders=9⋯             => recipe line 3: orders '9' (expected ascending numbers from 1 to 8
             recipe 1␊tokens␊shape␊shape⋯                => recipe line 4: 'shape' (expected each family once)
-            recipe 1␊tokens␊text-scores name=a⋯         => recipe line 3: 'text-scores name=a' (expected text-scores names=A,B
+            recipe 1␊tokens␊text-scores name=a⋯         => recipe line 3: 'text-scores name=a' (expected text-scores names=a,b
             recipe 1␊tokens␊text-scores names=a,b around=c⋯ => recipe line 3: text scores [a, b], of them [] and [c]
             recipe 1␊tokens⋯                            => recipe line 3: 'weighting tf=binary idf=no norm=none' (expected a feature family before
             recipe 1␊tokens␊shape⋯␊shape                => recipe line 5: 'shape' (expected nothing after the weighting)
             recipe 1␊tokens␊shape␊weighting tf=x        => recipe line 4: 'weighting tf=x' (expected weighting tf=binary|count|sublinear
+            recipe 1␊tokens␊shape␊weighting tf=count    => recipe line 4: 'weighting tf=count' (expected weighting tf=binary|count|sublinear
+            recipe 1␊shape⋯                             => recipe line 2: 'shape' (expected 'tokens'
+            words                                       => recipe line 1: 'words' (expected 'recipe 1')
             """)
-    void errorsNameTheLineAndWhatWasExpected(String text, String message) {
+    void errorsInStoredRecipesNameTheLineAndWhatWasExpected(String text, String message) {
         String recipe = text.replace("⋯", END).replace('␊', '\n');
-        assertThatThrownBy(() -> FeatureRecipe.parse(recipe))
+        assertThatThrownBy(() -> FeatureRecipe.parse(recipe, List.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }

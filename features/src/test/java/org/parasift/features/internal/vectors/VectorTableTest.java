@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.features.internal.family.FeatureFamily.Vectors;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
@@ -52,15 +52,15 @@ class VectorTableTest {
 
     @Test
     void textVectorIsTheNormalizedSumOfItsWords() {
-        assertThat(dense(new Vectors(TABLE), "WAR and Peace"))
+        assertThat(dense(new VectorColumns(TABLE), "WAR and Peace"))
                 .containsExactly(new float[] {0.6f, 0, -0.8f}, within(1e-6f));
-        assertThat(dense(new Vectors(TABLE, 2, true), "一场战争")).containsExactly(0, 2, 0);
-        assertThat(dense(new Vectors(TABLE), "warm peaceful")).containsExactly(0, 0, 0);
+        assertThat(dense(new VectorColumns(TABLE, 2, true), "一场战争")).containsExactly(0, 2, 0);
+        assertThat(dense(new VectorColumns(TABLE), "warm peaceful")).containsExactly(0, 0, 0);
     }
 
     @Test
     void nonNegativeVectorsSplitEachDimension() {
-        assertThat(dense(new Vectors(TABLE, 1, false), "war peace"))
+        assertThat(dense(new VectorColumns(TABLE, 1, false), "war peace"))
                 .containsExactly(new float[] {0.6f, 0, 0, 0, 0, 0.8f}, within(1e-6f));
     }
 
@@ -68,7 +68,7 @@ class VectorTableTest {
     void linearModelsReadTheValues() {
         FeatureVector vector = new FeatureVector();
         FeatureNames names = new FeatureNames();
-        FeatureExtractor extractor = recipe(new Vectors(TABLE)).compile();
+        FeatureExtractor extractor = recipe(new VectorColumns(TABLE)).compile();
         extractor.extract(open("peace"), 0, vector);
         extractor.extract(open("peace"), 0, names);
         assertThat(vector.size()).isEqualTo(1);
@@ -78,7 +78,7 @@ class VectorTableTest {
 
     @Test
     void recipeWithCustomTableRoundTripsOnlyWithThatTable() {
-        FeatureRecipe recipe = recipe(new Vectors(TABLE, 0.5, false));
+        FeatureRecipe recipe = recipe(new VectorColumns(TABLE, 0.5, false));
         assertThat(FeatureRecipe.parse(recipe.toString(), List.of(VectorTable.parse(TABLE.toBytes()))))
                 .isEqualTo(recipe);
         assertThatIllegalArgumentException()
@@ -97,7 +97,7 @@ class VectorTableTest {
         }
     }
 
-    private static FeatureRecipe recipe(Vectors family) {
+    private static FeatureRecipe recipe(VectorColumns family) {
         return new FeatureRecipe(Set.of(), List.of(family), Weighting.BINARY);
     }
 
@@ -107,7 +107,7 @@ class VectorTableTest {
         return page;
     }
 
-    private static float[] dense(Vectors family, String text) {
+    private static float[] dense(VectorColumns family, String text) {
         float[] values = new float[family.columns().size()];
         recipe(family).compile().fill(open(text), 0, values);
         return values;
