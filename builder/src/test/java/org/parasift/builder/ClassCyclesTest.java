@@ -40,9 +40,7 @@ class ClassCyclesTest {
     /** Cycles that public signatures of release 0.1.0 make. */
     private static final Set<Set<String>> RELEASED = Set.of(
             // FeatureRecipe.compile() gives an extractor, FeatureExtractor.recipe() its recipe.
-            Set.of(
-                    "org.parasift.features.internal.recipe.FeatureExtractor",
-                    "org.parasift.features.internal.recipe.FeatureRecipe"));
+            Set.of("org.parasift.features.FeatureExtractor", "org.parasift.features.FeatureRecipe"));
 
     private static final Pattern USE =
             Pattern.compile("\\s+(org\\.parasift\\.[\\w.]+)\\S*\\s+->\\s+(org\\.parasift\\.[\\w.]+).*");

@@ -9,11 +9,11 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
-import org.parasift.token.internal.TokenizedArticle;
 
 /** Invisible characters do not change predictions. */
 class InvisibleMarksTest {
@@ -57,18 +57,20 @@ class InvisibleMarksTest {
     }
 
     @Test
-    void anArticleTokenizedBeforeGivesTheSameColumns() {
+    void marksChangeNoFeature() {
         Model model = Models.trees();
         String marked = marked(new SplittableRandom(SEED), 0);
         Article article = ParagraphSplitter.split("a", marked);
         FeatureExtractor extractor = model.recipe().compile(ModelImpl.of(model).knowledge());
-        TokenizedArticle tokenized = TokenizedArticle.of(article, extractor.tokenizer());
+        Page page = new Page();
+        page.open(article, extractor.tokenizer());
+        Page same = new Page();
+        same.open(ParagraphSplitter.split("a", TEXT), extractor.tokenizer());
         for (int p = 0; p < article.paragraphs().size(); p++) {
             FeatureVector vector = new FeatureVector();
             FeatureVector clean = new FeatureVector();
-            extractor.extract(tokenized, p, vector);
-            Article same = ParagraphSplitter.split("a", TEXT);
-            extractor.extract(TokenizedArticle.of(same, extractor.tokenizer()), p, clean);
+            extractor.extract(page, p, vector);
+            extractor.extract(same, p, clean);
             assertThat(keys(vector)).isEqualTo(keys(clean));
         }
     }

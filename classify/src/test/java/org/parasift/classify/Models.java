@@ -16,13 +16,13 @@ import org.parasift.classify.internal.model.TextScores;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
+import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.features.internal.sparse.Idf;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
-import org.parasift.token.internal.TokenizedArticle;
 
 /** Small models for tests. */
 public final class Models {
@@ -216,10 +216,11 @@ public final class Models {
 
     private static Map<String, Long> keys(FeatureRecipe recipe, String... paragraphs) {
         FeatureExtractor extractor = recipe.compile();
-        Article article = Article.of("x", List.of(paragraphs));
+        Page page = new Page();
+        page.open(Article.of("x", List.of(paragraphs)), extractor.tokenizer());
         FeatureNames names = new FeatureNames();
         for (int p = 0; p < paragraphs.length; p++) {
-            extractor.extract(TokenizedArticle.of(article, extractor.tokenizer()), p, names);
+            extractor.extract(page, p, names);
         }
         Map<String, Long> keys = new TreeMap<>();
         names.byKey().forEach((key, name) -> keys.put(name, key));

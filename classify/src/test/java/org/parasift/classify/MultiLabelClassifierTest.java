@@ -23,7 +23,7 @@ import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
@@ -34,9 +34,7 @@ import org.parasift.features.internal.sparse.Weighting;
 
 class MultiLabelClassifierTest {
     private static final FeatureRecipe WORDS = new FeatureRecipe(
-            Set.of(),
-            List.of(new FeatureFamily.WordGrams(Orders.of(1))),
-            new Weighting(Weighting.Tf.COUNT, false, false));
+            Set.of(), List.of(new WordGrams(Orders.of(1))), new Weighting(Weighting.Tf.COUNT, false, false));
 
     private static final List<String> VOCABULARY = List.of("wheat", "oil", "tanker", "said");
 

@@ -15,6 +15,7 @@ import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
@@ -142,7 +143,7 @@ class ParagraphClassifierTest {
                 List.of(new float[] {1, 3}, new float[] {1, 0}, new float[] {1, 3}));
         FeatureRecipe texts = FeatureRecipe.texts();
         List<FeatureFamily> families = new ArrayList<>(texts.families());
-        families.add(new FeatureFamily.Vectors(table));
+        families.add(new VectorColumns(table));
         FeatureRecipe recipe = new FeatureRecipe(texts.tailorings(), families, texts.weighting());
         ParagraphClassifier classifier =
                 ParagraphClassifier.of(Models.with(recipe, Map.of("vector:0", 5.0, "word:troops", 0.01)));

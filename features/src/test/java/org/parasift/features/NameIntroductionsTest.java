@@ -14,7 +14,7 @@ import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
-import org.parasift.features.internal.text.Stems;
+import org.parasift.features.internal.text.Stemmer;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -53,7 +53,7 @@ class NameIntroductionsTest {
         for (int i = 0; i < keys.length; i++) {
             Page page = new Page();
             page.open(WORDS[i], Tokenizer.standard());
-            keys[i] = Stems.key(page.text().chars(), page.text().tokens(), 0);
+            keys[i] = Stemmer.key(page.text().chars(), page.text().tokens(), 0);
         }
         return Knowledge.NONE.with(Lexicon.learned(9, keys, IDF, new float[0][]));
     }

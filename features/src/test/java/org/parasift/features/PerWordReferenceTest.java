@@ -27,7 +27,7 @@ import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.WordGramCounter;
 import org.parasift.features.internal.text.ContentWords;
-import org.parasift.features.internal.text.Stems;
+import org.parasift.features.internal.text.Stemmer;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tailoring;
@@ -177,7 +177,7 @@ class PerWordReferenceTest {
         Set<Long> seen = new HashSet<>();
         List<Long> keys = new ArrayList<>();
         for (int i = page.text().firstToken(p); i < page.text().endToken(p); i++) {
-            long key = Stems.key(page.text().chars(), page.text().tokens(), i);
+            long key = Stemmer.key(page.text().chars(), page.text().tokens(), i);
             if (key != 0 && seen.add(key)) {
                 keys.add(key);
             }

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -220,8 +220,9 @@ public final class Training {
      */
     public Training recipe(FeatureRecipe recipe) {
         Objects.requireNonNull(recipe, "recipe");
+        var parsed = org.parasift.features.internal.recipe.FeatureRecipe.parse(recipe.text());
         recipes++;
-        options.addRecipe(new NamedRecipe("custom " + recipes, recipe)).scratchOption("recipe");
+        options.addRecipe(new NamedRecipe("custom " + recipes, parsed)).scratchOption("recipe");
         return this;
     }
 

@@ -11,7 +11,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.tribuo.Model;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.CorpusReader;
@@ -28,7 +29,6 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.finetune.FineTuner;
-import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.tribuo.classification.dtree.CARTClassificationTrainer;
 import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
@@ -147,7 +147,7 @@ class TrainingTest {
         TrainingResult result = Training.of(
                         List.of("the team won", " ", "shares fell", "a late goal", "profits rose"),
                         List.of("sport", "sport", "NA", "sport", "NA"))
-                .recipe(Recipes.named("words").orElseThrow())
+                .recipe(FeatureRecipe.parse("words"))
                 .run();
 
         assertThat(result.model().labels()).containsExactly("NA", "sport");

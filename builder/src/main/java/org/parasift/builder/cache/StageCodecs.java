@@ -9,7 +9,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.ShapeColumns;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
@@ -46,7 +46,7 @@ public final class StageCodecs {
     }
 
     private static Model emptyModel() {
-        FeatureFamily.Shape shape = new FeatureFamily.Shape();
+        ShapeColumns shape = new ShapeColumns();
         Weighting counts = new Weighting(Weighting.Tf.COUNT, false, false);
         FeatureRecipe recipe = new FeatureRecipe(EnumSet.noneOf(Tailoring.class), List.of(shape), counts);
         List<String> columns =

@@ -14,7 +14,9 @@ import org.parasift.classify.internal.parts.language.LanguageSection;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.language.SampleScorer;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
+import org.parasift.features.internal.family.CharGrams;
 import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
@@ -26,8 +28,8 @@ import org.parasift.train.internal.settings.Settings;
 
 /** Trains the language identifier: one linear SVM per language, through Tribuo. The same data and seed give the same bytes. */
 public final class LanguageIdTraining {
-    private static final FeatureFamily CHARACTERS = new FeatureFamily.CharGrams(Orders.of(2, 3, 4));
-    private static final FeatureFamily WORDS = new FeatureFamily.WordGrams(Orders.of(1));
+    private static final FeatureFamily CHARACTERS = new CharGrams(Orders.of(2, 3, 4));
+    private static final FeatureFamily WORDS = new WordGrams(Orders.of(1));
 
     /** The solver's stopping tolerance. It is loose because the weights are rounded and pruned afterwards. */
     private static final double TOLERANCE = 0.4;

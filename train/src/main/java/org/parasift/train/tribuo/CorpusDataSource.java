@@ -7,8 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -52,7 +51,7 @@ public final class CorpusDataSource implements DataSource<Label> {
      * @throws IllegalArgumentException if the recipe needs IDF weights or other learned knowledge
      */
     public CorpusDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, FeatureRecipe recipe) {
-        this.source = new RowDataSource(corpus, rows, recipe);
+        this.source = new RowDataSource(corpus, rows, parsed(recipe));
     }
 
     /**
@@ -117,7 +116,7 @@ public final class CorpusDataSource implements DataSource<Label> {
      * @return {@link FeatureRecipe#articles()} for articles, and words and word pairs for standalone texts
      */
     public static FeatureRecipe defaultRecipe(Corpus corpus) {
-        return corpus.plain() ? FeatureRecipe.texts().with(Weighting.SUBLINEAR_L2) : FeatureRecipe.articles();
+        return FeatureRecipe.parse(RowDataSource.defaultRecipe(corpus).toString());
     }
 
     /**
@@ -130,6 +129,7 @@ public final class CorpusDataSource implements DataSource<Label> {
      */
     public static FeatureRecipe recipeOf(Model<?> model) {
         return RowDataSource.recipeIn(model.getProvenance().getDatasetProvenance())
+                .map(recipe -> FeatureRecipe.parse(recipe.toString()))
                 .orElseThrow(() -> new IllegalArgumentException("the model was not trained on a CorpusDataSource"));
     }
 
@@ -143,7 +143,7 @@ public final class CorpusDataSource implements DataSource<Label> {
      * @return the examples
      */
     public static List<Example<Label>> examples(Article article, FeatureRecipe recipe) {
-        return RowDataSource.unlabelled(article, recipe);
+        return RowDataSource.unlabelled(article, parsed(recipe));
     }
 
     @Override
@@ -159,5 +159,9 @@ public final class CorpusDataSource implements DataSource<Label> {
     @Override
     public DataSourceProvenance getProvenance() {
         return source.getProvenance();
+    }
+
+    private static org.parasift.features.internal.recipe.FeatureRecipe parsed(FeatureRecipe recipe) {
+        return org.parasift.features.internal.recipe.FeatureRecipe.parse(recipe.text());
     }
 }

@@ -6,7 +6,7 @@ import com.oracle.labs.mlrg.olcut.provenance.impl.ConfiguredObjectProvenanceImpl
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -70,7 +70,7 @@ public final class NgramPipeline implements TextPipeline {
         Orders orders = Orders.of(IntStream.rangeClosed(1, maxOrder).toArray());
         return new FeatureRecipe(
                         Set.of(),
-                        List.of(new FeatureFamily.WordGrams(orders)),
+                        List.of(new WordGrams(orders)),
                         new Weighting(Weighting.Tf.valueOf(tf.name()), false, normalize))
                 .compile();
     }

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.tribuo.Dataset;
 import org.tribuo.MutableDataset;
@@ -24,7 +23,7 @@ class ReusedTrainerTest {
     private static final Dataset<Label> DATA = new MutableDataset<>(CorpusDataSource.of(
             List.of("a late goal", "the late match", "the goal", "a late payment", "the bank", "the late goal"),
             List.of("sport", "sport", "sport", "money", "money", "money"),
-            FeatureRecipe.texts().with(Weighting.SUBLINEAR_L2)));
+            FeatureRecipe.parse("words orders=1,2 tf=sublinear norm=l2")));
 
     static Stream<Trainer<Label>> ensembles() {
         return Stream.of(

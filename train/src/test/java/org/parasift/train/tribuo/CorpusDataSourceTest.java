@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.Weighting;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -106,8 +105,7 @@ class CorpusDataSourceTest {
 
     @Test
     void idfIsRefused() {
-        assertThatThrownBy(() ->
-                        new CorpusDataSource(Corpus.EMPTY, FeatureRecipe.texts().with(Weighting.TFIDF)))
+        assertThatThrownBy(() -> new CorpusDataSource(Corpus.EMPTY, FeatureRecipe.parse("words idf=yes")))
                 .hasMessageContaining("idf=no");
     }
 

@@ -16,7 +16,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -80,7 +80,7 @@ class VectorModelTest {
     }
 
     private static FeatureRecipe recipe(VectorTable table) {
-        return new FeatureRecipe(Set.of(), List.of(new FeatureFamily.Vectors(table)), Weighting.BINARY);
+        return new FeatureRecipe(Set.of(), List.of(new VectorColumns(table)), Weighting.BINARY);
     }
 
     private static float[] vector(String text) {

@@ -39,7 +39,6 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.options.Progress;
-import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
@@ -199,10 +198,10 @@ public final class FewLabelsRun {
     private Map<String, Learner> systems() {
         Map<String, Learner> systems = new LinkedHashMap<>();
         systems.put(PARASIFT, FewLabelsRun::defaultRun);
-        systems.put(TF_IDF, fixed(Recipes.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
+        systems.put(TF_IDF, fixed(FeatureRecipe.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
         systems.put(
                 "Parasift, settings for large data",
-                fixed(Recipes.named("texts").orElseThrow(), TrainerSpec.USUAL));
+                fixed(FeatureRecipe.named("texts").orElseThrow(), TrainerSpec.USUAL));
         systems.put("Tribuo text pipeline", FewLabelsRun::tribuo);
         if (Programs.isInstalled("fasttext")) {
             TunedCompetitor fastText = new TunedCompetitor.Peer(

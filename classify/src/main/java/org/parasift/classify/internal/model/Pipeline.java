@@ -27,7 +27,7 @@ import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
 import org.parasift.classify.internal.pipeline.score.TextModel;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.MemoryColumns;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 
 /** Compiles the parts of a model for prediction, and creates the analyzers that use them. Immutable and thread-safe. */
@@ -139,7 +139,7 @@ public final class Pipeline {
     private static boolean hasSiteMemory(ModelParts parts) {
         return parts.link() == Link.EITHER
                 && parts.knowledge().memory().isPresent()
-                && parts.recipe().families().stream().noneMatch(FeatureFamily.SiteMemory.class::isInstance);
+                && parts.recipe().families().stream().noneMatch(MemoryColumns.class::isInstance);
     }
 
     /** Creates the passes and buffers for one thread. */

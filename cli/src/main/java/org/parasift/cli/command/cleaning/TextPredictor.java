@@ -14,6 +14,9 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
 import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.ShapeColumns;
+import org.parasift.features.internal.family.SparseFamily;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RowInContext;
@@ -91,9 +94,7 @@ sealed interface TextPredictor {
         }
 
         private static boolean needsOnlyText(FeatureFamily family) {
-            return family instanceof FeatureFamily.Bag
-                    || family instanceof FeatureFamily.Vectors
-                    || family instanceof FeatureFamily.Shape;
+            return family instanceof SparseFamily || family instanceof VectorColumns || family instanceof ShapeColumns;
         }
 
         @Override

@@ -11,7 +11,6 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.options.NamedRecipe;
-import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.internal.options.TrainingOptions;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -82,7 +81,7 @@ final class CandidateOptions {
         @Override
         public NamedRecipe convert(String value) {
             try {
-                Optional<FeatureRecipe> named = Recipes.named(value);
+                Optional<FeatureRecipe> named = FeatureRecipe.named(value);
                 return new NamedRecipe(value, named.isPresent() ? named.get() : read(Path.of(value)));
             } catch (IOException e) {
                 throw new TypeConversionException("recipe '" + value + "' (expected articles, texts, words or a file)");

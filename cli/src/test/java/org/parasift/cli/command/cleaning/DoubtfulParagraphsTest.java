@@ -27,8 +27,6 @@ import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureNames;
 import org.parasift.io.internal.write.Csv;
-import org.parasift.text.Article;
-import org.parasift.token.internal.TokenizedArticle;
 
 /** Tests how {@code clean} shows its doubts, with a model whose scores are fixed and whose drop label is not spam. */
 class DoubtfulParagraphsTest {
@@ -57,9 +55,7 @@ class DoubtfulParagraphsTest {
         FeatureRecipe recipe =
                 FeatureRecipe.parse("recipe 1\ntokens\nwords orders=1\nweighting tf=binary idf=no norm=none\n");
         FeatureExtractor extractor = recipe.compile();
-        Article words = Article.of("words", List.of("talks perhaps maybe offer sale casino"));
-        FeatureNames names = new FeatureNames();
-        extractor.extract(TokenizedArticle.of(words, extractor.tokenizer()), 0, names);
+        FeatureNames names = extractor.names("talks perhaps maybe offer sale casino");
         long[] keys = names.byKey().keySet().stream().mapToLong(Long::longValue).toArray();
         double[] weights = names.byKey().values().stream()
                 .flatMapToDouble(name -> DoubleStream.of(LOG_ODDS.getOrDefault(name, 0.0), 0))

@@ -37,7 +37,8 @@ class GuideTablesTest {
 
     @Test
     void theExampleRecipeParses() throws IOException {
-        String recipe = find("features.md", "(?s)```text\n(tokens .*?)```").get(0).group(1);
+        String recipe =
+                find("features.md", "(?s)```text\n(tokens .*?)```").get(0).group(1);
         assertTrue(FeatureRecipe.parse(recipe).text().contains("\ntokens hyphen"));
     }
 
@@ -54,7 +55,10 @@ class GuideTablesTest {
     }
 
     private static List<MatchResult> find(String guide, String regex) throws IOException {
-        return Pattern.compile(regex).matcher(Files.readString(GUIDES.resolve(guide))).results().toList();
+        return Pattern.compile(regex)
+                .matcher(Files.readString(GUIDES.resolve(guide)))
+                .results()
+                .toList();
     }
 
     private static List<String> words(Tokenizer tokenizer, String text) {

@@ -2,12 +2,12 @@ package org.parasift.features.internal.learned;
 
 import java.util.Arrays;
 import org.parasift.features.internal.cohesion.DotProducts;
-import org.parasift.features.internal.text.Stems;
+import org.parasift.features.internal.text.Stemmer;
 import org.parasift.features.internal.text.WordTable;
 
 /**
  * The idf and embedding vector of each word, learned from a corpus. Words are identified by the hash of their {@link
- * Stems stem}. Immutable and thread-safe.
+ * Stemmer stem}. Immutable and thread-safe.
  */
 public final class Lexicon {
     private final long[] keys;
@@ -37,7 +37,7 @@ public final class Lexicon {
      * Creates a lexicon and quantizes its vectors to 8 bits per dimension, with one scale per word.
      *
      * @param unknownIdf the idf of unknown words
-     * @param keys distinct word keys; see {@link Stems#key}
+     * @param keys distinct word keys; see {@link Stemmer#key}
      * @param idf the idf of each word
      * @param vectors one vector per word, all of one dimension; a paragraph's vector is their sum, so the norm weights
      *     a word

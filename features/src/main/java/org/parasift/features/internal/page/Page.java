@@ -22,7 +22,6 @@ import org.parasift.features.internal.text.Vocabulary;
 import org.parasift.features.internal.text.WordTable;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
-import org.parasift.token.internal.TokenizedArticle;
 
 /**
  * Holds an article during feature extraction. Open the article here, then extract the features of its paragraphs.

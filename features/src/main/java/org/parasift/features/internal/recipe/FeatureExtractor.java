@@ -26,7 +26,6 @@ import org.parasift.features.internal.text.LineCounts;
 import org.parasift.features.internal.text.WordTable;
 import org.parasift.token.Tailoring;
 import org.parasift.token.Tokenizer;
-import org.parasift.token.internal.TokenizedArticle;
 
 /**
  * Extracts the features of paragraphs as a recipe specifies. Immutable and thread-safe, but each thread

@@ -5,7 +5,6 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
-import org.parasift.token.internal.TokenizedArticle;
 
 /**
  * Holds an article's characters, tokens and paragraph boundaries in flat arrays. Reusable and not thread-safe. A reused

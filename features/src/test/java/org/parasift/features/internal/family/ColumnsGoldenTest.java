@@ -21,7 +21,7 @@ import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.text.Stems;
+import org.parasift.features.internal.text.Stemmer;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tailoring;
@@ -154,7 +154,7 @@ class ColumnsGoldenTest {
             tokens.clear();
             TOKENIZER.tokenize(text, 0, text.length, tokens);
             for (int i = 0; i < tokens.size(); i++) {
-                long key = Stems.key(text, tokens, i);
+                long key = Stemmer.key(text, tokens, i);
                 if (key % 3 != 0) {
                     stems.add(key);
                 }

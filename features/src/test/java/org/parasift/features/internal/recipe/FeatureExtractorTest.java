@@ -44,7 +44,6 @@ import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
-import org.parasift.token.internal.TokenizedArticle;
 
 class FeatureExtractorTest {
     @ParameterizedTest

@@ -23,6 +23,7 @@ import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.TermColumns;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
@@ -65,7 +66,7 @@ final class BoostedTrainer {
     private BoostedTrainer(List<Example> examples, FeatureRecipe given) {
         this.examples = examples;
         List<FeatureFamily> families = given.families().stream()
-                .filter(family -> !(family instanceof FeatureFamily.Terms))
+                .filter(family -> !(family instanceof TermColumns))
                 .toList();
         this.recipe = new FeatureRecipe(given.tailorings(), families, Weighting.BINARY);
         this.extractor = recipe.compile();
@@ -197,7 +198,7 @@ final class BoostedTrainer {
             List<String> terms = IntStream.range(0, used.size())
                     .mapToObj(term -> names.getOrDefault(used.get(term), "unnamed term " + (term + 1)))
                     .toList();
-            families.add(new FeatureFamily.Terms(used, terms));
+            families.add(new TermColumns(used, terms));
         }
         return new FeatureRecipe(recipe.tailorings(), families, recipe.weighting());
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -102,7 +102,7 @@ public final class ExtractedRows {
      * {@code 1} or {@code B} get none.
      */
     static List<Example> nameRows(List<String> labels, FeatureRecipe recipe) {
-        if (recipe.families().stream().noneMatch(FeatureFamily.Vectors.class::isInstance)) {
+        if (recipe.families().stream().noneMatch(VectorColumns.class::isInstance)) {
             return List.of();
         }
         List<Example> rows = new ArrayList<>();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.SparseFamily;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -38,7 +38,7 @@ public final class MatrixExtractor {
             return new Extracted(counts, Optional.empty());
         }
         Idf idf = Idf.learned(counts.keys(), counts.frequency(), counts.size());
-        FeatureMatrix weighed = recipe.families().stream().allMatch(FeatureFamily.Bag.class::isInstance)
+        FeatureMatrix weighed = recipe.families().stream().allMatch(SparseFamily.class::isInstance)
                 ? weigh(counts, idf, recipe.weighting().l2())
                 // Dense features are not weighted, and the matrix cannot tell them from words, so extract again.
                 : extract(examples, counts.labels(), recipe.compile(idf));

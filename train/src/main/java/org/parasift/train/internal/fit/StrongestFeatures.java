@@ -16,11 +16,12 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
 import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.token.internal.TokenizedArticle;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 
 /**
@@ -54,13 +55,15 @@ public final class StrongestFeatures {
         KeyNumbers numbers = new KeyNumbers();
         long[] hashes = new long[1 << 12];
         FeatureExtractor extractor = recipe.compile();
-        @Nullable TokenizedArticle tokenized = null;
+        Page page = new Page();
+        @Nullable Article open = null;
         for (Example example : examples) {
-            if (tokenized == null || !tokenized.article().equals(example.article())) {
-                tokenized = TokenizedArticle.of(example.article(), extractor.tokenizer());
+            if (!example.article().equals(open)) {
+                open = example.article();
+                page.open(open, extractor.tokenizer());
             }
             FeatureNames own = new FeatureNames();
-            extractor.extract(tokenized, example.paragraph(), own);
+            extractor.extract(page, example.paragraph(), own);
             for (Map.Entry<Long, String> feature : own.byKey().entrySet()) {
                 long key = feature.getKey();
                 String name = feature.getValue();
@@ -85,8 +88,7 @@ public final class StrongestFeatures {
     /** Returns the first name with this key other than {@code other}. Names are not stored, so they are extracted again. */
     private static String earlier(long key, String other, List<Example> examples, FeatureExtractor extractor) {
         for (Example example : examples) {
-            FeatureNames own = new FeatureNames();
-            extractor.extract(TokenizedArticle.of(example.article(), extractor.tokenizer()), example.paragraph(), own);
+            FeatureNames own = extractor.names(example.article().text(example.paragraph()));
             String name = own.byKey().get(key);
             if (name != null && !name.equals(other)) {
                 return name;

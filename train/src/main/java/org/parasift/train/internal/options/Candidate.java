@@ -17,16 +17,21 @@ import org.parasift.train.internal.fit.Fitter;
 public record Candidate(TrainerSpec trainer, FeatureRecipe recipe, String name) {
     /** Combines a trainer with one of the {@linkplain Recipes#named named recipes}. */
     public static Candidate of(TrainerSpec trainer, String recipeName) {
-        return new Candidate(trainer, Recipes.named(recipeName).orElseThrow(), recipeName);
+        return new Candidate(trainer, FeatureRecipe.named(recipeName).orElseThrow(), recipeName);
     }
 
     /** Returns the settings that are fast on data of any size. */
     public static Candidate fast(Corpus corpus) {
-        return of(TrainerSpec.USUAL, Recipes.defaultName(corpus));
+        return of(TrainerSpec.USUAL, defaultRecipeName(corpus));
     }
 
     /** Returns a function that fits an uncalibrated model to rows. */
     public Function<List<Example>, Model> learner(long seed) {
         return rows -> Fitter.fit(rows, recipe, trainer, seed);
+    }
+
+    /** Returns the name of the default recipe for single texts, or for paragraphs of articles. */
+    public static String defaultRecipeName(Corpus corpus) {
+        return corpus.plain() ? "texts" : "articles";
     }
 }

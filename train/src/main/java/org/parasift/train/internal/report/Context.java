@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.CohesionColumns;
+import org.parasift.features.internal.family.NeighbourColumns;
+import org.parasift.features.internal.family.RepetitionColumns;
+import org.parasift.features.internal.family.RunColumns;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -24,11 +27,7 @@ public final class Context {
 
     private final FeatureExtractor extractor = new FeatureRecipe(
                     EnumSet.of(Tailoring.ACCENT_APOSTROPHE),
-                    List.of(
-                            new FeatureFamily.Neighbours(),
-                            new FeatureFamily.Runs(),
-                            new FeatureFamily.Repetition(),
-                            new FeatureFamily.Cohesion()),
+                    List.of(new NeighbourColumns(), new RunColumns(), new RepetitionColumns(), new CohesionColumns()),
                     Weighting.BINARY_L2)
             .compile();
 

@@ -17,12 +17,11 @@ import org.parasift.train.internal.eval.CrossValidator;
 import org.parasift.train.internal.eval.CrossValidator.Fold;
 import org.parasift.train.internal.fit.TribuoFit;
 import org.parasift.train.internal.options.Progress;
-import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.result.TrainingManifest;
+import org.parasift.train.internal.tribuo.RowDataSource;
 import org.parasift.train.internal.tuning.GuessingCheck;
-import org.parasift.train.tribuo.CorpusDataSource;
 
 /** Cross-validates any Tribuo classification trainer, and trains it on all rows. The model is neither calibrated nor compacted. */
 record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
@@ -80,11 +79,10 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
 
     private FeatureRecipe recipe(List<String> warnings) {
         FeatureRecipe given = options.recipes().isEmpty()
-                ? CorpusDataSource.defaultRecipe(corpus)
+                ? RowDataSource.defaultRecipe(corpus)
                 : options.recipes().get(0).recipe();
-        FeatureRecipe recipe = options.vectors()
-                .map(table -> Recipes.withVectors(given, table, true))
-                .orElse(given);
+        FeatureRecipe recipe =
+                options.vectors().map(table -> given.withVectors(table, true)).orElse(given);
         Weighting weighting = recipe.weighting();
         if (weighting.idf()) {
             warnings.add("trained without the recipe's IDF weights, which a Tribuo model file does not store.");

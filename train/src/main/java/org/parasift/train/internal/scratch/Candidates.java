@@ -18,7 +18,6 @@ import org.parasift.train.internal.fit.ExtractedRows;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.NamedRecipe;
 import org.parasift.train.internal.options.Progress;
-import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Choice;
 
@@ -52,7 +51,7 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
     /** Returns the candidates that the options name, or else the defaults. */
     public static Candidates of(Corpus corpus, TrainingOptions options) {
         if (!options.hasDefaultMethod()) {
-            return new Candidates(named(options, TrainerSpec.USUAL, Recipes.defaultName(corpus)), false);
+            return new Candidates(named(options, TrainerSpec.USUAL, Candidate.defaultRecipeName(corpus)), false);
         }
         return new Candidates(
                 options.encoder()
@@ -78,7 +77,7 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
         List<TrainerSpec> trainers = options.trainers().isEmpty() ? List.of(defaultTrainer) : options.trainers();
         List<NamedRecipe> recipes = options.recipes().isEmpty()
                 ? List.of(new NamedRecipe(
-                        defaultRecipe, Recipes.named(defaultRecipe).orElseThrow()))
+                        defaultRecipe, FeatureRecipe.named(defaultRecipe).orElseThrow()))
                 : options.recipes();
         List<Candidate> all = new ArrayList<>();
         for (NamedRecipe recipe : recipes) {
@@ -89,14 +88,14 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
 
     private static Candidate withVectors(TrainerSpec trainer, NamedRecipe given, Optional<VectorTable> vectors) {
         String name = given.name();
-        boolean isBuiltIn = Recipes.named(name).isPresent();
-        if (vectors.isEmpty() && !(isBuiltIn && name.endsWith(Recipes.WITH_VECTORS))) {
+        boolean isBuiltIn = FeatureRecipe.named(name).isPresent();
+        if (vectors.isEmpty() && !(isBuiltIn && name.endsWith(FeatureRecipe.WITH_VECTORS))) {
             return new Candidate(trainer, given.recipe(), name);
         }
         boolean signed = !(trainer instanceof TrainerSpec.NaiveBayes);
-        FeatureRecipe recipe = Recipes.withVectors(given.recipe(), vectors.orElseGet(VectorTable::builtIn), signed);
-        String suffix = recipe.encoder().isPresent() ? EncoderCandidates.WITH_ENCODER : Recipes.WITH_VECTORS;
-        return new Candidate(trainer, recipe, isBuiltIn ? name.replace(Recipes.WITH_VECTORS, "") + suffix : name);
+        FeatureRecipe recipe = given.recipe().withVectors(vectors.orElseGet(VectorTable::builtIn), signed);
+        String suffix = recipe.encoder().isPresent() ? EncoderCandidates.WITH_ENCODER : FeatureRecipe.WITH_VECTORS;
+        return new Candidate(trainer, recipe, isBuiltIn ? name.replace(FeatureRecipe.WITH_VECTORS, "") + suffix : name);
     }
 
     /** Cross-validates the candidates, unless there is only one. Progress leaves one step for the final run, and gets no folds. */

@@ -9,7 +9,6 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.options.Candidate;
-import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /**
@@ -43,8 +42,8 @@ public final class DefaultSettings {
         if (vectors.isEmpty() && (isForCleaning || !isWithin(MAX_COMPARED_ROWS, corpus))) {
             return List.of(fast);
         }
-        FeatureRecipe combined = Recipes.withVectors(fast.recipe(), vectors.orElseGet(VectorTable::builtIn), true);
-        Candidate first = new Candidate(EXACT, combined, fast.name() + Recipes.WITH_VECTORS);
+        FeatureRecipe combined = fast.recipe().withVectors(vectors.orElseGet(VectorTable::builtIn), true);
+        Candidate first = new Candidate(EXACT, combined, fast.name() + FeatureRecipe.WITH_VECTORS);
         return vectors.isPresent() ? List.of(first) : List.of(first, Candidate.of(EXACT, "words"), fast);
     }
 
@@ -52,7 +51,7 @@ public final class DefaultSettings {
     static List<Candidate> candidates(MultiLabelCorpus corpus) {
         Candidate words = Candidate.of(MULTI_LABEL_TRAINER, "words");
         return isWithin(MAX_ROWS, corpus.texts())
-                ? List.of(Candidate.of(MULTI_LABEL_TRAINER, "words" + Recipes.WITH_VECTORS), words)
+                ? List.of(Candidate.of(MULTI_LABEL_TRAINER, "words" + FeatureRecipe.WITH_VECTORS), words)
                 : List.of(words);
     }
 

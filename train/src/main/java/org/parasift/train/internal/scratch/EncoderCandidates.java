@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
@@ -15,7 +16,6 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.options.Candidate;
-import org.parasift.train.internal.options.Recipes;
 
 /** Lists the settings that a run with a sentence encoder compares: the encoder with words, alone, and then the usual ones. */
 final class EncoderCandidates {
@@ -56,12 +56,12 @@ final class EncoderCandidates {
     private static Stream<Candidate> withEncoder(Corpus corpus, SentenceEncoder encoder, int models) {
         long rows = corpus.counted().size();
         VectorTable table = VectorTable.ofEncoder(encoder);
-        FeatureRecipe alone = new FeatureRecipe(Set.of(), List.of(new FeatureFamily.Vectors(table)), Weighting.BINARY);
+        FeatureRecipe alone = new FeatureRecipe(Set.of(), List.of(new VectorColumns(table)), Weighting.BINARY);
         FeatureRecipe words = Candidate.fast(corpus).recipe();
         List<FeatureFamily> both = new ArrayList<>(words.families());
-        both.add(new FeatureFamily.Vectors(table, rows <= FEW_ROWS ? 1 : REDUCED_SCALE, true));
+        both.add(new VectorColumns(table, rows <= FEW_ROWS ? 1 : REDUCED_SCALE, true));
         FeatureRecipe combined = new FeatureRecipe(words.tailorings(), both, words.weighting());
-        String name = Recipes.defaultName(corpus) + WITH_ENCODER;
+        String name = Candidate.defaultRecipeName(corpus) + WITH_ENCODER;
         return Stream.of(
                 new Candidate(trainer(COST_WITH_WORDS, rows * models), combined, name),
                 new Candidate(trainer(COST_ALONE, rows * models), alone, "encoder"));

@@ -11,6 +11,7 @@ import java.util.stream.StreamSupport;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.tribuo.DataSource;
@@ -39,6 +40,11 @@ public final class RowDataSource implements DataSource<Label> {
         this.extractor = NamedFeatures.compile(recipe);
         String files = corpus.hashes().toString().replace('\n', ' ');
         this.provenance = new SimpleDataSourceProvenance(DESCRIPTION + files + "\n" + recipe, FACTORY);
+    }
+
+    /** Returns the default recipe of a corpus without IDF, which a Tribuo model would not store. */
+    public static FeatureRecipe defaultRecipe(Corpus corpus) {
+        return corpus.plain() ? FeatureRecipe.texts().with(Weighting.SUBLINEAR_L2) : FeatureRecipe.articles();
     }
 
     /** Finds the recipe of a source of this class. Splitters and views nest the provenance of their source. */

@@ -13,7 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.Reason;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.CohesionColumns;
+import org.parasift.features.internal.family.CueColumns;
+import org.parasift.features.internal.family.NeighbourColumns;
+import org.parasift.features.internal.family.PositionColumns;
+import org.parasift.features.internal.family.RepetitionColumns;
+import org.parasift.features.internal.family.RunColumns;
+import org.parasift.features.internal.family.ShapeColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
@@ -55,13 +61,13 @@ class WordingTest {
         FeatureRecipe recipe = new FeatureRecipe(
                 EnumSet.noneOf(Tailoring.class),
                 List.of(
-                        new FeatureFamily.Shape(),
-                        new FeatureFamily.Position(),
-                        new FeatureFamily.Neighbours(),
-                        new FeatureFamily.Cues(),
-                        new FeatureFamily.Runs(),
-                        new FeatureFamily.Repetition(),
-                        new FeatureFamily.Cohesion()),
+                        new ShapeColumns(),
+                        new PositionColumns(),
+                        new NeighbourColumns(),
+                        new CueColumns(),
+                        new RunColumns(),
+                        new RepetitionColumns(),
+                        new CohesionColumns()),
                 Weighting.BINARY);
         assertThat(recipe.compile().columns())
                 .hasSizeGreaterThan(80)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.MultiLabelClassifier;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.Runs;
@@ -29,7 +29,6 @@ import org.parasift.train.fit.SolverTrainer;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.options.NamedRecipe;
 import org.parasift.train.internal.options.Progress;
-import org.parasift.train.internal.options.Recipes;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.result.Outcome;
 
@@ -93,16 +92,16 @@ class MultiLabelRouteTest {
 
     @Test
     void theBestCandidateIsTrained() throws IOException {
-        FeatureRecipe blind = new FeatureRecipe(Set.of(), List.of(new FeatureFamily.Position(false)), Weighting.BINARY);
+        FeatureRecipe blind = new FeatureRecipe(Set.of(), List.of(new PositionColumns(false)), Weighting.BINARY);
         TrainingOptions options = TrainingOptions.builder()
                 .addRecipe(new NamedRecipe("blind", blind))
-                .addRecipe(new NamedRecipe("words", Recipes.named("words").orElseThrow()))
+                .addRecipe(new NamedRecipe("words", FeatureRecipe.named("words").orElseThrow()))
                 .build();
         Outcome.MultiLabel result = new MultiLabelRoute(data(100, 1), options).train(Progress.NONE);
         assertThat(result.tried()).hasSize(2);
         assertThat(result.chosen().candidate().name()).isEqualTo("words");
         assertThat(result.classifier().recipe())
-                .isEqualTo(Recipes.named("words").orElseThrow());
+                .isEqualTo(FeatureRecipe.named("words").orElseThrow());
     }
 
     @Test

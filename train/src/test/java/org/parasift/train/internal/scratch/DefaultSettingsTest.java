@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
@@ -45,7 +45,7 @@ class DefaultSettingsTest {
 
     @Test
     void onlyAClearLeadReplacesThePreferredCandidate() {
-        FeatureRecipe blind = new FeatureRecipe(Set.of(), List.of(new FeatureFamily.Position()), Weighting.BINARY);
+        FeatureRecipe blind = new FeatureRecipe(Set.of(), List.of(new PositionColumns()), Weighting.BINARY);
         List<Candidate> candidates = List.of(
                 new Candidate(TrainerSpec.USUAL, blind, "blind"),
                 Candidate.of(TrainerSpec.parse("liblinear(cost=30)"), "words"));

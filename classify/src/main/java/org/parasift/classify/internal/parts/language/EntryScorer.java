@@ -3,7 +3,7 @@ package org.parasift.classify.internal.parts.language;
 import java.util.List;
 import java.util.Set;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.internal.family.FeatureFamily;
+import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.FeatureKeys;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -21,7 +21,7 @@ import org.parasift.features.internal.text.WordEntries.Field;
  */
 final class EntryScorer {
     private static final FeatureRecipe UNIGRAMS =
-            new FeatureRecipe(Set.of(), List.of(new FeatureFamily.WordGrams(Orders.of(1))), Weighting.BINARY_L2);
+            new FeatureRecipe(Set.of(), List.of(new WordGrams(Orders.of(1))), Weighting.BINARY_L2);
 
     private final SampleScorer scorer;
     private final boolean isSupported;

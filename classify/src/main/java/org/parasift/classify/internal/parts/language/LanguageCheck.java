@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.text.Stems;
+import org.parasift.features.internal.text.Stemmer;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
@@ -105,7 +105,7 @@ public final class LanguageCheck {
         int all = 0;
         int unknown = 0;
         for (int i = 0; i < tokens.size(); i++) {
-            long key = Character.isLowerCase(text[tokens.start(i)]) ? Stems.key(text, tokens, i) : 0;
+            long key = Character.isLowerCase(text[tokens.start(i)]) ? Stemmer.key(text, tokens, i) : 0;
             if (key != 0) {
                 all++;
                 unknown += Arrays.binarySearch(known, key) < 0 ? 1 : 0;

@@ -12,6 +12,7 @@ import org.parasift.features.internal.sparse.FeatureVector;
 
 /** Linear classifiers over the n-grams of a short text. Immutable and thread-safe. */
 public final class SampleScorer {
+    private final FeatureRecipe recipe;
     private final FeatureExtractor extractor;
     private final int outputs;
     private final Supplier<SparseWeights> weights;
@@ -22,6 +23,7 @@ public final class SampleScorer {
     }
 
     private SampleScorer(FeatureRecipe recipe, int outputs, Supplier<SparseWeights> weights) {
+        this.recipe = recipe;
         this.extractor = recipe.compile();
         this.outputs = outputs;
         this.weights = weights;
@@ -32,7 +34,7 @@ public final class SampleScorer {
     }
 
     FeatureRecipe recipe() {
-        return extractor.recipe();
+        return recipe;
     }
 
     SparseWeights weights() {
@@ -57,7 +59,7 @@ public final class SampleScorer {
     }
 
     void write(ModelWriter to) throws IOException {
-        to.writeText(extractor.recipe().toString());
+        to.writeText(recipe.toString());
         weights.get().write(to);
     }
 

@@ -37,6 +37,7 @@ public final class MultiLabelModel {
     private static final List<String> SECTIONS =
             List.of(ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "MANI", "GOLD");
 
+    private final FeatureRecipe recipe;
     private final FeatureExtractor extractor;
     private final Optional<Idf> idf;
     private final List<String> labels;
@@ -77,6 +78,7 @@ public final class MultiLabelModel {
         if (recipe.weighting().idf() != idf.isPresent()) {
             throw new IllegalArgumentException("the recipe and the model disagree on idf weights");
         }
+        this.recipe = recipe;
         this.extractor = recipe.compile(idf.map(Knowledge.NONE::with).orElse(Knowledge.NONE));
         this.idf = idf;
         this.labels = List.copyOf(labels);
@@ -89,7 +91,7 @@ public final class MultiLabelModel {
     }
 
     public FeatureRecipe recipe() {
-        return extractor.recipe();
+        return recipe;
     }
 
     public List<String> labels() {

@@ -20,7 +20,7 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
     @Override
     public Worker worker(FeatureExtractor extractor, PreparedText text) {
         Page page = text.page();
-        boolean hasVectors = extractor.recipe().vectorTable().isPresent();
+        boolean hasVectors = extractor.hasVectors();
         return new Worker() {
             private final FeatureVector features = new FeatureVector();
 
