@@ -2,15 +2,15 @@ package org.parasift.io;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.WebPage;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
@@ -31,15 +31,15 @@ import org.parasift.io.internal.write.TitledPredictions;
  * }</pre>
  *
  * <p>{@link #open(Path)} reads a file or folder one record at a time, and detects format and compression as the command line
- * does. You must close the result, and handle each {@link InputDocument.Failed}: a record that cannot be read causes no exception.
+ * does. You must close the result, and handle each {@link Document.Failed}: a record that cannot be read causes no exception.
  *
  * <pre>{@code
- * try (InputDocuments documents = ArticleIO.open(Path.of("articles.csv"))) {
+ * try (Documents documents = ArticleIO.open(Path.of("articles.csv"))) {
  *     ArticleIO.writeCleaned(documents, cleaner, OutputFormat.JSONL, out, failed -> System.err.println(failed.reason()));
  * }
  * }</pre>
  *
- * <p>All methods are thread-safe, but each {@link InputDocuments} is for one thread.
+ * <p>All methods are thread-safe, but each {@link Documents} is for one thread.
  */
 public final class ArticleIO {
     private ArticleIO() {}
@@ -56,7 +56,7 @@ public final class ArticleIO {
 
     /**
      * Cleans an HTML page or fragment, and writes what is kept as CommonMark with GFM tables. For files, see {@link
-     * ReadSettings#withMarkdown}.
+     * ReadOptions#withMarkdown}.
      *
      * @param html the markup
      * @param url the page's address, against which relative links are resolved; if it is empty, the declared one is used
@@ -76,34 +76,38 @@ public final class ArticleIO {
      * @return its records, read one at a time; the caller must close them
      * @throws IOException if the path does not exist or the folder cannot be listed
      */
-    public static InputDocuments open(Path path) throws IOException {
-        return open(path, ReadSettings.DEFAULT);
+    public static Documents open(Path path) throws IOException {
+        return open(path, ReadOptions.DEFAULT);
     }
 
     /**
-     * Opens a file or folder. A record that cannot be read is returned as a {@link InputDocument.Failed}.
+     * Opens a file or folder. A record that cannot be read is returned as a {@link Document.Failed}.
      *
      * @param path the file or folder, on the default file system
      * @param options column names, limits and format overrides
      * @return its records, read one at a time; the caller must close them
      * @throws IOException if the path does not exist or the folder cannot be listed
-     * @throws org.parasift.io.document.InvalidInputException if a folder contains no articles
+     * @throws InvalidInputException if a folder contains no articles
      */
-    public static InputDocuments open(Path path, ReadSettings options) throws IOException {
-        String name = path.toFile().getPath();
-        if (Files.notExists(path)) {
-            throw new NoSuchFileException(name);
-        }
-        return InputDocuments.open(
-                        List.of(name.equals(InputDocuments.STANDARD_INPUT) ? "./" + name : name),
-                        options,
-                        InputStream.nullInputStream())
-                .withJavaAdvice();
+    public static Documents open(Path path, ReadOptions options) throws IOException {
+        return new Documents(InputDocuments.open(path, ReadSettings.of(options)));
+    }
+
+    /**
+     * Reads records from a stream, which is closed at the end of the input.
+     *
+     * @param in the bytes, optionally compressed
+     * @param name a file name, used for ids, in messages and as a format hint
+     * @param options column names, limits and format overrides
+     * @return its records, read one at a time; the caller must close them
+     */
+    public static Documents open(InputStream in, String name, ReadOptions options) {
+        return new Documents(InputDocuments.open(in, name, ReadSettings.of(options)));
     }
 
     /**
      * Cleans all records and writes them as {@code parasift clean} does. HTML is written as Markdown if it was read
-     * {@linkplain ReadSettings#withMarkdown for that}.
+     * {@linkplain ReadOptions#withMarkdown for that}.
      *
      * @param documents the records, which are consumed but not closed
      * @param cleaner the cleaner
@@ -111,19 +115,34 @@ public final class ArticleIO {
      * @param out receives the output
      * @param onFailure receives each record that could not be read
      * @throws IOException if writing fails
+     * @throws InvalidInputException if a record has a column that the table being written lacks
      */
     public static void writeCleaned(
-            InputDocuments documents,
+            Documents documents,
             ArticleCleaner cleaner,
             OutputFormat format,
             Appendable out,
-            Consumer<InputDocument.Failed> onFailure)
+            Consumer<Document.Failed> onFailure)
+            throws IOException {
+        try {
+            writeAll(documents, cleaner, format, out, onFailure);
+        } catch (InvalidInputException e) {
+            throw new InvalidInputException(e.file(), e.line(), JavaAdvice.of(e.problem()));
+        }
+    }
+
+    private static void writeAll(
+            Documents documents,
+            ArticleCleaner cleaner,
+            OutputFormat format,
+            Appendable out,
+            Consumer<Document.Failed> onFailure)
             throws IOException {
         CleanedRecords records = new CleanedRecords(format, false);
         JoinedTexts joined = new JoinedTexts(true, false);
         JsonArray array = new JsonArray(format == OutputFormat.JSON, false);
         while (documents.hasNext()) {
-            InputDocument document = documents.next();
+            InputDocument document = documents.nextWithSource();
             if (format == OutputFormat.TEXT) {
                 joined.expect(document);
             }
@@ -131,11 +150,13 @@ public final class ArticleIO {
                 out.append(array.next(
                         joined.next(records.of(text, text.clean(cleaner), "").text())));
             } else if (document instanceof InputDocument.Failed failure) {
-                onFailure.accept(failure);
+                onFailure.accept(new Document.Failed(failure.id(), failure.reason()));
                 out.append(array.next(records.of(failure).text()));
             }
         }
-        out.append(records.end(documents.header(), documents.blank()).text()).append(array.end());
+        out.append(records.end(documents.input().header(), documents.input().blank())
+                        .text())
+                .append(array.end());
     }
 
     /**
@@ -151,32 +172,19 @@ public final class ArticleIO {
      * @throws IOException if writing fails
      */
     public static void writePredictions(
-            InputDocuments documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out)
-            throws IOException {
-        boolean hasExport = TitledPredictions.isTable(format) && documents.hasExportAhead();
+            Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
+        boolean hasExport =
+                TitledPredictions.isTable(format) && documents.input().hasExportAhead();
         TitledPredictions records = new TitledPredictions(new PredictionRecords(format, false, false), hasExport);
         JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
         out.append(records.header(PredictionUnit.PARAGRAPH));
         while (documents.hasNext()) {
-            InputDocument document = documents.next();
+            InputDocument document = documents.nextWithSource();
             out.append(array.next(
                     document instanceof InputDocument.Text text
                             ? records.of(text, text.clean(cleaner), PredictionUnit.PARAGRAPH)
                             : records.of((InputDocument.Failed) document, PredictionUnit.PARAGRAPH)));
         }
         out.append(array.end());
-    }
-
-    /**
-     * Reads records from a stream, which is closed at the end of the input.
-     *
-     * @param in the bytes, optionally compressed
-     * @param name a file name, used for ids, in messages and as a format hint
-     * @param options column names, limits and format overrides
-     * @return its records, read one at a time; the caller must close them
-     */
-    public static InputDocuments open(InputStream in, String name, ReadSettings options) {
-        return InputDocuments.of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, ignored -> in)
-                .withJavaAdvice();
     }
 }

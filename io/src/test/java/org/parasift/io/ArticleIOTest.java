@@ -22,10 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.Charsets;
 import org.parasift.io.internal.document.FieldValues;
-import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.input.InputDocuments;
 
 class ArticleIOTest {
     private static final Path TABLES = Path.of("src/test/resources/tables");
@@ -76,8 +75,7 @@ class ArticleIOTest {
         String table = "id;text\n1;Talks resumed.\n".replace(";", separator);
         byte[] file = ("sep=" + separator + "\n" + table).getBytes(Charsets.WINDOWS_1252);
         StringBuilder out = new StringBuilder();
-        try (InputDocuments documents =
-                ArticleIO.open(new ByteArrayInputStream(file), "in.csv", ReadSettings.DEFAULT)) {
+        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(file), "in.csv", ReadOptions.DEFAULT)) {
             ArticleIO.writeCleaned(
                     documents, cleaner, OutputFormat.CSV, out, failure -> failures.add(failure.reason()));
         }
@@ -100,7 +98,7 @@ class ArticleIOTest {
         }
         clean(workbook.toByteArray(), OutputFormat.TEXT);
         clean(Files.readAllBytes(TABLES.resolve("large.parquet")), OutputFormat.TEXT);
-        assertThat(failures).hasSize(2).allMatch(reason -> reason.contains("--largest-ratio"));
+        assertThat(failures).hasSize(2).allMatch(reason -> reason.contains("ReadOptions.withLargestRatio"));
     }
 
     @ParameterizedTest
@@ -151,7 +149,7 @@ class ArticleIOTest {
     @Test
     void predictionsAreWritten() throws IOException {
         StringBuilder out = new StringBuilder();
-        try (InputDocuments documents = ArticleIO.open(TABLES.resolve("v2.parquet"))) {
+        try (Documents documents = ArticleIO.open(TABLES.resolve("v2.parquet"))) {
             ArticleIO.writePredictions(documents, cleaner, PredictionFormat.LABELS, out);
         }
         assertThat(out).hasToString("on-topic\nspam\nERROR\n");
@@ -159,8 +157,8 @@ class ArticleIOTest {
 
     private String clean(byte[] file, OutputFormat format) throws IOException {
         StringBuilder out = new StringBuilder();
-        try (InputDocuments documents =
-                ArticleIO.open(new ByteArrayInputStream(file), "in", ReadSettings.DEFAULT.withEmptyRows(true))) {
+        try (Documents documents =
+                ArticleIO.open(new ByteArrayInputStream(file), "in", ReadOptions.DEFAULT.withEmptyRows(true))) {
             ArticleIO.writeCleaned(documents, cleaner, format, out, failure -> failures.add(failure.reason()));
         }
         return out.toString();

@@ -144,7 +144,7 @@ class CrawlerRecordsTest {
     private static List<String> describe(byte[] file) throws IOException {
         List<String> records = new ArrayList<>();
         ReadSettings options = ReadSettings.DEFAULT.withEmptyRows(true);
-        try (InputDocuments documents = ArticleIO.open(new ByteArrayInputStream(file), "a.csv", options)) {
+        try (InputDocuments documents = InputDocuments.open(new ByteArrayInputStream(file), "a.csv", options)) {
             documents.forEachRemaining(document -> records.add(
                     document instanceof InputDocument.Text text
                             ? String.join(" ", text.article().text(), text.title(), text.site())
@@ -165,7 +165,8 @@ class CrawlerRecordsTest {
     private static List<String> read(String input, String name) throws IOException {
         byte[] bytes = input.replace('␊', '\n').getBytes(StandardCharsets.UTF_8);
         List<String> texts = new ArrayList<>();
-        try (InputDocuments documents = ArticleIO.open(new ByteArrayInputStream(bytes), name, ReadSettings.DEFAULT)) {
+        try (InputDocuments documents =
+                InputDocuments.open(new ByteArrayInputStream(bytes), name, ReadSettings.DEFAULT)) {
             documents.forEachRemaining(document -> {
                 assertThat(document).isInstanceOf(InputDocument.Text.class);
                 texts.add(((InputDocument.Text) document).article().text().strip());

@@ -111,7 +111,7 @@ class EveryArticleTest {
     private int check(int seed, String input, String name) throws IOException {
         String context = "seed " + seed + ": " + input;
         List<String> marks = new ArrayList<>();
-        try (InputDocuments documents = ArticleIO.open(
+        try (InputDocuments documents = InputDocuments.open(
                 new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), name, ReadSettings.DEFAULT)) {
             documents.forEachRemaining(document -> {
                 assertThat(document).as(context).isInstanceOf(InputDocument.Text.class);

@@ -23,8 +23,8 @@ class ExportedPageTest {
 
     @Test
     void anArticleOfAnHtmlExportHasAPageThatCleaningDoesNotUse() throws IOException {
-        try (InputDocuments documents =
-                ArticleIO.open(new ByteArrayInputStream(EXPORT.getBytes(UTF_8)), "in.html", ReadSettings.DEFAULT)) {
+        try (InputDocuments documents = InputDocuments.open(
+                new ByteArrayInputStream(EXPORT.getBytes(UTF_8)), "in.html", ReadSettings.DEFAULT)) {
             InputDocument.Text text = (InputDocument.Text) documents.next();
             WebPage page = text.origin().page().orElseThrow();
             assertThat(page.article()).isEqualTo(text.article());

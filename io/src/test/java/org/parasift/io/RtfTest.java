@@ -136,7 +136,7 @@ class RtfTest {
     }
 
     private List<String> read(String file) throws IOException {
-        return read(ArticleIO.open(bytes(file), "in", ReadSettings.DEFAULT.withLargestRecord(10_000)));
+        return read(InputDocuments.open(bytes(file), "in", ReadSettings.DEFAULT.withLargestRecord(10_000)));
     }
 
     private List<String> read(Path folder) throws IOException {

@@ -115,7 +115,8 @@ class SameRecordsTest {
             try (InputDocuments undecided = open(file, ReadSettings.DEFAULT);
                     InputDocuments joined = open(file, ReadSettings.DEFAULT.withArticle("url"));
                     InputDocuments separate = open(file, ReadSettings.DEFAULT.withArticle(""))) {
-                assertThat(describe(undecided))
+                assertThat(new Documents(undecided))
+                        .toIterable()
                         .singleElement()
                         .asString()
                         .contains("ReadOptions.withArticle(\"url\")", "ReadOptions.withArticle(\"\")");
@@ -132,8 +133,8 @@ class SameRecordsTest {
         for (Map.Entry<String, byte[]> file : unsplitFiles(table).entrySet()) {
             Path path = Files.write(folder.resolve(file.getKey()), file.getValue());
             try (InputDocuments stream = open(file, ReadSettings.DEFAULT);
-                    InputDocuments stored = ArticleIO.open(path);
-                    InputDocuments named = ArticleIO.open(path, ReadSettings.DEFAULT.withText("text"))) {
+                    InputDocuments stored = InputDocuments.open(path, ReadSettings.DEFAULT);
+                    InputDocuments named = InputDocuments.open(path, ReadSettings.DEFAULT.withText("text"))) {
                 assertThat(describe(stream)).as(file.getKey()).containsExactly("a/[The envoys met again.]");
                 assertThat(describe(stored)).as(file.getKey()).containsExactly("a/[The envoys met again.]");
                 assertThat(stored.notices().lines()).anyMatch(line -> line.contains("read from 'story'"));
@@ -248,8 +249,9 @@ class SameRecordsTest {
         }
         Files.createFile(root.resolve("_SUCCESS"));
         String first = "title=A%2Fb+c/part-0:1/A/b+c[One.]";
-        try (InputDocuments all = ArticleIO.open(root);
-                InputDocuments one = ArticleIO.open(root.resolve("title=A%2Fb+c/part-0.parquet"))) {
+        try (InputDocuments all = InputDocuments.open(root, ReadSettings.DEFAULT);
+                InputDocuments one =
+                        InputDocuments.open(root.resolve("title=A%2Fb+c/part-0.parquet"), ReadSettings.DEFAULT)) {
             assertThat(describe(all)).containsExactly(first, "title=__HIVE_DEFAULT_PARTITION__/part-0:1/[One.]");
             assertThat(describe(one)).containsExactly(first);
         }
@@ -284,7 +286,7 @@ class SameRecordsTest {
     }
 
     private static InputDocuments open(Map.Entry<String, byte[]> file, ReadSettings options) throws IOException {
-        return ArticleIO.open(new ByteArrayInputStream(file.getValue()), file.getKey(), options);
+        return InputDocuments.open(new ByteArrayInputStream(file.getValue()), file.getKey(), options);
     }
 
     private static List<String> describe(InputDocuments documents) {

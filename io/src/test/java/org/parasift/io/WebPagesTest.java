@@ -32,11 +32,10 @@ import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.sparse.Idf;
+import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.data.JsonObject;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.input.InputDocuments;
 
 /** Cleans web pages with the built-in markup model. */
 class WebPagesTest {
@@ -337,14 +336,14 @@ class WebPagesTest {
                 List.of("a.csv", "id,text\n1,\"" + html.replace("\"", "\"\"") + "\"\n"))) {
             StringBuilder out = new StringBuilder();
             byte[] bytes = file.get(1).getBytes(StandardCharsets.UTF_8);
-            try (InputDocuments documents =
-                    ArticleIO.open(new ByteArrayInputStream(bytes), file.get(0), ReadSettings.DEFAULT)) {
+            try (Documents documents =
+                    ArticleIO.open(new ByteArrayInputStream(bytes), file.get(0), ReadOptions.DEFAULT)) {
                 ArticleIO.writeCleaned(
                         documents,
                         CLEANER,
                         OutputFormat.JSONL,
                         out,
-                        (InputDocument.Failed failure) -> out.append(failure.reason()));
+                        (Document.Failed failure) -> out.append(failure.reason()));
             }
             assertThat(out)
                     .as(file.get(0))

@@ -186,7 +186,7 @@ class WordTest {
         Files.createFile(folder.resolve("new.docx"));
         Files.writeString(folder.resolve("~$5bn deal.txt"), "A story.");
         Files.write(folder.resolve("~$port.txt"), Arrays.copyOf(new byte[] {1, 'A'}, 162));
-        try (InputDocuments documents = ArticleIO.open(folder)) {
+        try (InputDocuments documents = InputDocuments.open(folder, ReadSettings.DEFAULT)) {
             assertThat(documents).toIterable().map(WordTest::shown).containsExactly("A story.");
             assertThat(documents.notices().skipped())
                     .isEqualTo(Map.of("an empty Word file", 2L, "a hidden, system or documentation file", 1L));
@@ -212,8 +212,8 @@ class WordTest {
 
     private List<String> read(byte[] file) throws IOException {
         List<String> records = new ArrayList<>();
-        try (InputDocuments documents =
-                ArticleIO.open(new ByteArrayInputStream(file), "in", ReadSettings.DEFAULT.withLargestRecord(10_000))) {
+        try (InputDocuments documents = InputDocuments.open(
+                new ByteArrayInputStream(file), "in", ReadSettings.DEFAULT.withLargestRecord(10_000))) {
             documents.forEachRemaining(document -> records.add(shown(document).replace('\n', '/')));
             warnings.addAll(documents.notices().lines());
         }

@@ -11,9 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
 
 class XlsxTest {
     private static final String HEADER = "<row><c t='inlineStr'><is><t>text</t></is></c></row>";
@@ -132,13 +131,12 @@ class XlsxTest {
 
     private List<String> read(byte[] file) throws IOException {
         List<String> results = new ArrayList<>();
-        try (InputDocuments documents =
-                ArticleIO.open(new ByteArrayInputStream(file), "in.xlsx", ReadSettings.DEFAULT)) {
+        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(file), "in.xlsx", ReadOptions.DEFAULT)) {
             documents.forEachRemaining(document -> results.add(
-                    document instanceof InputDocument.Text text
+                    document instanceof Document.Text text
                             ? text.id() + " " + text.article().text().strip().replaceAll("\n+", " + ")
-                            : ((InputDocument.Failed) document).reason()));
-            warnings.addAll(documents.notices().lines());
+                            : ((Document.Failed) document).reason()));
+            warnings.addAll(documents.notices());
         }
         return results;
     }

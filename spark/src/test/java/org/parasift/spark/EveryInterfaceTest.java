@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
 
 /** The same paragraph rows give the same articles in every format, from a file, a pipe, the library and Spark. */
 @Tag("slow")
@@ -117,10 +117,10 @@ class EveryInterfaceTest {
 
     private static Map<String, String> fromLibrary(Path file) throws IOException {
         Map<String, String> texts = new TreeMap<>();
-        try (InputDocuments documents = ArticleIO.open(file)) {
+        try (Documents documents = ArticleIO.open(file)) {
             documents.forEachRemaining(document -> texts.put(
                     document.id(),
-                    ((InputDocument.Text) document)
+                    ((Document.Text) document)
                             .clean(ArticleCleaner.builtIn())
                             .text()
                             .strip()));

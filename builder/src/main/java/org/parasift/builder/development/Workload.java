@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
 import org.parasift.train.internal.markup.LabelledPage;
 
 /**
@@ -49,7 +49,7 @@ record Workload(String title, String file, Reader reader) {
     }
 
     private static List<Input> articles(Path path) throws IOException {
-        try (InputDocuments documents = ArticleIO.open(path)) {
+        try (Documents documents = ArticleIO.open(path)) {
             return first(documents, Workload::article);
         }
     }
@@ -65,11 +65,11 @@ record Workload(String title, String file, Reader reader) {
         return sample;
     }
 
-    private static Input article(InputDocument document) throws IOException {
-        if (document instanceof InputDocument.Failed failed) {
+    private static Input article(Document document) throws IOException {
+        if (document instanceof Document.Failed failed) {
             throw new IOException(failed.reason());
         }
-        InputDocument.Text record = (InputDocument.Text) document;
+        Document.Text record = (Document.Text) document;
         String title = record.title();
         String text = record.article().text();
         return new Input(

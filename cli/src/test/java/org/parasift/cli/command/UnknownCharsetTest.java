@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.Run;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
 
 /** Bytes that are not UTF-8 and have no declared charset are refused, with advice that works. */
 class UnknownCharsetTest {
@@ -62,8 +62,8 @@ class UnknownCharsetTest {
 
     @Test
     void theLibraryNamesItsOwnMethod() throws IOException {
-        try (InputDocuments documents = ArticleIO.open(Files.writeString(root.resolve("a.txt"), STORY, CZECH))) {
-            assertThat(((InputDocument.Failed) documents.next()).reason()).contains("a.txt:1:", "withEncoding");
+        try (Documents documents = ArticleIO.open(Files.writeString(root.resolve("a.txt"), STORY, CZECH))) {
+            assertThat(((Document.Failed) documents.next()).reason()).contains("a.txt:1:", "withEncoding");
         }
     }
 

@@ -8,6 +8,8 @@ public final class InvalidInputException extends RuntimeException {
     private final String file;
     /** The line number. */
     private final long line;
+    /** The description. */
+    private final String problem;
 
     /**
      * Creates an exception for an unexpected value.
@@ -32,6 +34,7 @@ public final class InvalidInputException extends RuntimeException {
         super(file + (line > 0 ? ":" + line : "") + ": " + problem);
         this.file = file;
         this.line = line;
+        this.problem = problem;
     }
 
     /** {@return the name of the file that could not be read, as the caller gave it} */
@@ -42,5 +45,10 @@ public final class InvalidInputException extends RuntimeException {
     /** {@return the line, counted from 1, or 0 if the problem concerns the whole file} */
     public long line() {
         return line;
+    }
+
+    /** {@return what is wrong, without the file and line} */
+    public String problem() {
+        return problem;
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Defines the values that readers and writers exchange. Start with {@link org.parasift.io.internal.document.InputDocument}, then
- * {@link org.parasift.io.internal.document.ReadSettings} and {@link org.parasift.io.document.Format}.
+ * Defines the records, options and formats of {@code ArticleIO}. Start with {@link org.parasift.io.document.Document}, then
+ * {@link org.parasift.io.document.ReadOptions} and {@link org.parasift.io.document.Format}.
  */
 @NullMarked
 package org.parasift.io.document;

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import org.parasift.cli.output.OutputFolder;
-import org.parasift.io.ArticleIO;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
@@ -41,7 +40,7 @@ public final class EarlierResults {
             return false; // the source is only linked into the folder, or is that file itself
         }
         files.add(file);
-        try (InputDocuments documents = ArticleIO.open(file, options)) {
+        try (InputDocuments documents = InputDocuments.open(file, options)) {
             if (documents.hasNext() && documents.next() instanceof InputDocument.Failed failure) {
                 failures.add(failure);
             }

@@ -2,13 +2,10 @@ package org.parasift.cli.command.cleaning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,9 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.Run;
 import org.parasift.io.ArticleIO;
+import org.parasift.io.Documents;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.document.ReadOptions;
 
 /** Tests where {@code classify} writes the headlines of press exports. */
 class ExportTitleColumnTest {
@@ -120,12 +117,10 @@ class ExportTitleColumnTest {
 
     @Test
     void theJavaApiWritesTheSameTable() throws IOException {
-        Path first = write("a.txt", STORY);
-        List<String> names = List.of(first.toString(), FACTIVA.toString());
-        assertThat(predictions(names, InputStream.nullInputStream()))
-                .contains(TITLE)
-                .isEqualTo(out("classify", first, FACTIVA));
-        assertThat(predictions(List.of("-"), new ByteArrayInputStream(Files.readAllBytes(FACTIVA))))
+        Path in = write("in/a.txt", STORY).getParent();
+        Files.copy(FACTIVA, in.resolve("b.html"));
+        assertThat(predictions(ArticleIO.open(in))).contains(TITLE).isEqualTo(out("classify", in));
+        assertThat(predictions(ArticleIO.open(Files.newInputStream(FACTIVA), "-", ReadOptions.DEFAULT)))
                 .contains(TITLE);
     }
 
@@ -145,9 +140,9 @@ class ExportTitleColumnTest {
                 .isEqualTo(Run.in(root, "", "classify", root.resolve("in")).out());
     }
 
-    private static String predictions(List<String> names, InputStream standardInput) throws IOException {
+    private static String predictions(Documents documents) throws IOException {
         StringBuilder table = new StringBuilder();
-        try (InputDocuments documents = InputDocuments.open(names, ReadSettings.DEFAULT, standardInput)) {
+        try (documents) {
             ArticleIO.writePredictions(documents, ArticleCleaner.builtIn(), PredictionFormat.CSV, table);
         }
         return table.toString();

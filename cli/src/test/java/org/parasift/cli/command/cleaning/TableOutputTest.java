@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.Run;
-import org.parasift.io.ArticleIO;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.write.CleanedRecords;
 
@@ -177,7 +177,7 @@ class TableOutputTest {
         List<String> last = new ArrayList<>();
         for (boolean resumed : List.of(false, true)) {
             CleanedRecords records = new CleanedRecords(OutputFormat.CSV, false);
-            try (InputDocuments documents = ArticleIO.open(in)) {
+            try (InputDocuments documents = InputDocuments.open(in, ReadSettings.DEFAULT)) {
                 InputDocument.Text first = (InputDocument.Text) documents.next();
                 InputDocument.Text second = (InputDocument.Text) documents.next();
                 if (resumed) {

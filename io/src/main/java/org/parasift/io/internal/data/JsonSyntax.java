@@ -59,7 +59,7 @@ public final class JsonSyntax {
     }
 
     /** Like {@link #tree}, but numbers keep their digits when the tree is written again. */
-    static JsonNode exactTree(String object) {
+    public static JsonNode exactTree(String object) {
         try (JsonParser parser = parser(object)) {
             parser.nextToken();
             return JsonTrees.read(

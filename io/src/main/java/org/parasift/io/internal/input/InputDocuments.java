@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import org.parasift.io.internal.data.IoMessages;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
-import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.read.DocumentReader;
@@ -35,10 +35,8 @@ import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.read.ReadProgress;
 
 /**
- * Iterates over the records of files, folders and standard input, in the order given. Folders are read recursively,
- * sorted by path. Files are opened lazily, so the input may be larger than memory. A record or file that cannot be read
- * is returned as a {@link InputDocument.Failed}, and reading continues. Columns are chosen by their names and values, and rows
- * that name their article are joined, as on the command line; {@link #notices} explains the choice. Not thread-safe.
+ * Iterates over the records of files, folders and standard input, in the order given. It does the work of {@code Documents},
+ * and also gives the command line and Spark the source of each record. Not thread-safe.
  */
 public final class InputDocuments implements Iterator<InputDocument>, Closeable {
     /** The file name that means standard input. */
@@ -57,7 +55,6 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     private final Notices notices;
     private ColumnSelector columns;
     private TextCheck texts = new TextCheck();
-    private boolean advisesJava;
 
     /** Opens files that are not on the default file system. */
     @FunctionalInterface
@@ -87,6 +84,20 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         this.files = files;
     }
 
+    /** Lists one file or folder, which must exist. A file named {@value #STANDARD_INPUT} is a file. */
+    public static InputDocuments open(Path path, ReadSettings options) throws IOException {
+        String name = path.toFile().getPath();
+        if (Files.notExists(path)) {
+            throw new NoSuchFileException(name);
+        }
+        return open(List.of(name.equals(STANDARD_INPUT) ? "./" + name : name), options, InputStream.nullInputStream());
+    }
+
+    /** Reads a stream as a file with this name. */
+    public static InputDocuments open(InputStream in, String name, ReadSettings options) {
+        return of(List.of(name), name.substring(0, name.lastIndexOf('/') + 1), options, ignored -> in);
+    }
+
     /**
      * Lists the inputs. No file is opened yet.
      *
@@ -103,16 +114,14 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     }
 
     /**
-     * Lists local inputs, of which the command line may already have opened a pipe. Not public API.
+     * Lists local inputs, of which the command line may already have opened a pipe.
      *
      * @param names files, folders and {@value #STANDARD_INPUT}
      * @param options column names, limits and format overrides
      * @param files opens each file
      * @return the records; the caller must close them
      * @throws IOException if a folder cannot be listed
-     * @hidden
      */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public static InputDocuments list(List<String> names, ReadSettings options, Opener files) throws IOException {
         List<FolderFiles.Entry> sources = new ArrayList<>();
         Notices notices = new Notices();
@@ -163,28 +172,14 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
     }
 
     /**
-     * Lets the command line choose the columns of each input. Not public API.
+     * Lets the command line choose the columns of each input.
      *
      * @param selector is asked whenever an input is opened
      * @return these records
-     * @hidden
      */
-    @SuppressWarnings("InvalidBlockTag") // Javadoc supports the tag on methods
     public InputDocuments selectingColumns(ColumnSelector selector) {
         columns = selector;
         return this;
-    }
-
-    /** Makes failures name the Java methods that set the charset and the article, instead of the command's options. */
-    public InputDocuments withJavaAdvice() {
-        advisesJava = true;
-        return this;
-    }
-
-    private static String inJavaTerms(String reason) {
-        String charset = "name the charset, as in ReadOptions.DEFAULT.withEncoding(Charset.forName(\"windows-1252\"))";
-        return reason.replace(TextDecoder.ADVICE, charset)
-                .replaceAll("--article-column (?:'([^']*)'|\"\")", "ReadOptions.withArticle(\"$1\")");
     }
 
     /** Returns whether a local file that has not been opened yet is a press export in HTML, Word or RTF. */
@@ -210,9 +205,7 @@ public final class InputDocuments implements Iterator<InputDocument>, Closeable 
         if (next instanceof InputDocument.Failed failure && IoMessages.leavesRestUnread(failure.reason())) {
             notices.leftRestUnread();
         }
-        return advisesJava && next instanceof InputDocument.Failed failed
-                ? new InputDocument.Failed(failed.id(), inJavaTerms(failed.reason()), failed.source(), failed.rows())
-                : next;
+        return next;
     }
 
     /** Returns the next record, opening the next file if necessary, or null at the end of a file. */

@@ -8,7 +8,7 @@ import org.parasift.io.internal.document.Origin;
 import org.parasift.text.Article;
 
 /**
- * A row that is a paragraph of an article; see {@link ReadOptions#rowsInContext}.
+ * A row that is a paragraph of an article; see {@code ReadSettings.rowsInContext}.
  *
  * @param row the row as a text of its own
  * @param article the article, with the first row, which gives its title and site

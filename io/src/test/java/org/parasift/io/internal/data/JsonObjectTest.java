@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.io.ArticleIO;
 import org.parasift.io.internal.document.InputDocument;
+import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 
 class JsonObjectTest {
@@ -57,7 +57,7 @@ class JsonObjectTest {
 
     private JsonObject read(String record) throws IOException {
         Path file = Files.writeString(folder.resolve("a.json"), record.replace('\'', '"'));
-        try (InputDocuments documents = ArticleIO.open(file)) {
+        try (InputDocuments documents = InputDocuments.open(file, ReadSettings.DEFAULT)) {
             return ((InputDocument.Text) documents.next()).origin().json().orElseThrow();
         }
     }

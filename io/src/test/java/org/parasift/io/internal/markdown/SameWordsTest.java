@@ -16,9 +16,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.ArticleIO;
-import org.parasift.io.internal.document.InputDocument;
-import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.io.internal.input.InputDocuments;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -106,10 +106,10 @@ class SameWordsTest {
         Path file = Path.of(System.getProperty("parasift.data"), "html/html-dev.jsonl.xz");
         ArticleCleaner cleaner = ArticleCleaner.builtIn().anyTopic();
         Set<String> seen = new HashSet<>();
-        try (InputDocuments pages =
-                ArticleIO.open(file, ReadSettings.DEFAULT.withText("html").withMarkdown(true))) {
+        try (Documents pages =
+                ArticleIO.open(file, ReadOptions.DEFAULT.withText("html").withMarkdown(true))) {
             while (pages.hasNext()) {
-                InputDocument.Text page = (InputDocument.Text) pages.next();
+                Document.Text page = (Document.Text) pages.next();
                 CleanedArticle result = page.clean(cleaner);
                 seen.addAll(check(page.cleanedText(result), result.text(), page.id()).nodes);
             }

@@ -1,0 +1,99 @@
+package org.parasift.io;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.document.ReadOptions;
+
+/** Specifies what a Java program gets from the readers. ␊ is a line feed. */
+class DocumentsTest {
+    @Test
+    void aRowHasItsTitleSiteAndColumns() throws IOException {
+        Document.Text text = first("in.csv", "id,title,url,text␊a,Talks,https://www.news.example/a,They met.␊");
+        assertThat(List.of(text.id(), text.title(), text.url(), text.site(), text.file()))
+                .containsExactly("a", "Talks", "https://www.news.example/a", "news.example", "in.csv");
+        assertThat(text.fields())
+                .containsExactly(
+                        entry("id", "a"),
+                        entry("title", "Talks"),
+                        entry("url", "https://www.news.example/a"),
+                        entry("text", "They met."));
+        assertThat(text).hasToString("Text[id=a, paragraphs=1]");
+    }
+
+    @Test
+    void jsonMembersKeepTheirDigitsAndNesting() throws IOException {
+        assertThat(first("in.jsonl", "{\"text\": \"They met.\", \"n\": 1.10, \"tags\": [\"a\"], \"by\": null}")
+                        .fields())
+                .containsExactly(entry("text", "They met."), entry("n", "1.10"), entry("tags", "[\"a\"]"));
+        assertThat(first("in.txt", "They met.").fields()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
+            id,body␊a,They met.␊                         => (see ReadOptions.withText)
+            a,They met.␊b,They left.␊                    => ReadOptions.withText("2")
+            id,text␊a,Café␊                              => ReadOptions.withEncoding(Charset.forName("windows-1252"))
+            id,text␊a,LARGE␊                             => (see ReadOptions.withLargestRecord)
+            article,paragraph,text␊a,0,One.␊a,0,Two.␊    => see ReadOptions.withParagraph
+            """)
+    void messagesNameJavaMethods(String table, String advice) throws IOException {
+        List<String> messages = new ArrayList<>();
+        try (Documents documents = open("in.csv", table.replace("LARGE", "word ".repeat(500)))) {
+            documents.forEachRemaining(document -> messages.add(document.toString()));
+            messages.addAll(documents.notices());
+        }
+        assertThat(String.join("\n", messages)).contains(advice).doesNotContain("--", "PARASIFT_");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
+            see --from csv and --from text)         => see ReadOptions.withFormat(Format.CSV) and ReadOptions.withFormat(Format.TEXT))
+            (--text-field 'it's $1' reads it)       => (ReadOptions.withText("it's $1") reads it)
+            or replace them with --lenient)         => or replace them with ReadOptions.withLenient)
+            a --id-column too, or --text-column 2   => a ReadOptions.withId too, or ReadOptions.withText("2")
+            as in PARASIFT_JAVA_OPTS=-Xmx8g         => as in java -Xmx8g
+            a--lenient --from.csv: zstd --long=31   => a--lenient --from.csv: zstd --long=31
+            """)
+    void onlyOptionsAreRewritten(String message, String expected) {
+        assertThat(JavaAdvice.of(message)).isEqualTo(expected);
+    }
+
+    @Test
+    void aTableThatCannotBeWrittenNamesAnotherFormat(@TempDir Path folder) throws IOException {
+        Files.writeString(folder.resolve("a.jsonl"), "{\"text\": \"One.\"}\n{\"text\": \"Two.\", \"n\": 2}\n");
+        try (Documents documents = ArticleIO.open(folder)) {
+            assertThatThrownBy(() -> ArticleIO.writeCleaned(
+                            documents, ArticleCleaner.builtIn(), OutputFormat.CSV, new StringBuilder(), failed -> {}))
+                    .isInstanceOf(InvalidInputException.class)
+                    .hasMessageContaining("use OutputFormat.JSONL");
+        }
+    }
+
+    private static Document.Text first(String name, String content) throws IOException {
+        try (Documents documents = open(name, content)) {
+            return (Document.Text) documents.next();
+        }
+    }
+
+    private static Documents open(String name, String content) {
+        byte[] bytes = content.replace('␊', '\n').getBytes(ISO_8859_1);
+        return ArticleIO.open(new ByteArrayInputStream(bytes), name, ReadOptions.DEFAULT.withLargestRecord(1000));
+    }
+}
