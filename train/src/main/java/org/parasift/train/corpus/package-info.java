@@ -1,8 +1,16 @@
 /**
- * Reads labelled data and splits it into folds. Start with {@link org.parasift.train.corpus.CorpusReader}, which returns a
- * {@link org.parasift.train.corpus.Corpus} or throws an {@link org.parasift.train.corpus.InputException} with the file,
- * line and value. {@link org.parasift.train.corpus.Split} creates cross-validation folds that share no article,
- * near-duplicate or, optionally, site.
+ * Reads labelled data and splits it into folds.
+ *
+ * <pre>{@code
+ * Corpus corpus = CorpusReader.readCsv(Path.of("articles.csv"), CsvColumns.USUAL.withLabel("section"));
+ * corpus.warnings().forEach(System.err::println);
+ * Split split = Split.of(corpus, 1);
+ * List<Example> training = split.train(0);
+ * }</pre>
+ *
+ * <p>Start with {@link CorpusReader}, which returns a {@link Corpus} of {@link Example} rows, or throws an
+ * {@link InputException} with the file, line and value. {@link MultiLabelCorpus} holds texts with any number of labels.
+ * {@link Split} creates cross-validation folds that share no article, near-duplicate or, optionally, site.
  */
 @NullMarked
 package org.parasift.train.corpus;

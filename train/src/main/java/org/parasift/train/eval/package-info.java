@@ -1,8 +1,16 @@
 /**
- * Evaluates classifiers. Start with {@link org.parasift.train.eval.Evaluation}, which computes the
- * {@link org.parasift.train.eval.Scores} of a classifier and of the {@link org.parasift.train.internal.metrics.Baselines} on labelled
- * data. {@link org.parasift.train.internal.eval.Tuning} selects thresholds, {@link org.parasift.train.internal.eval.PairedComparison}
- * compares two models, and {@link org.parasift.train.internal.eval.Agreement} compares two sets of labels.
+ * Evaluates classifiers on labelled data.
+ *
+ * <pre>{@code
+ * Corpus test = CorpusReader.readCsv(Path.of("test.csv"), CsvColumns.USUAL);
+ * Evaluation evaluation = Evaluation.of(ParagraphClassifier.builtIn(), test);
+ * System.out.println(evaluation); // precision, recall, F1 and support by label
+ * evaluation.errors().forEach(System.out::println);
+ * }</pre>
+ *
+ * <p>Start with {@link Evaluation}, which holds the {@link Scores} of a classifier and of the baselines, and a
+ * {@link Prediction} per row. {@link Decisions} counts what cleaning would remove. {@link MultiLabelScores} evaluates
+ * multi-label classifiers.
  */
 @NullMarked
 package org.parasift.train.eval;

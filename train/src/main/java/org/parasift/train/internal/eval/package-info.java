@@ -1,4 +1,7 @@
-/** Cross-validates, compares and tunes models. Start with {@code CrossValidator}. */
+/**
+ * Cross-validates, compares and tunes models. Start with {@link CrossValidator}. {@link Tuning} selects thresholds,
+ * {@link PairedComparison} compares two models, and {@link Agreement} compares two sets of labels.
+ */
 @NullMarked
 package org.parasift.train.internal.eval;
 

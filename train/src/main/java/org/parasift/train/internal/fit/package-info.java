@@ -1,4 +1,16 @@
-/** Trains models on labelled rows. Start with {@code Fitter}. */
+/**
+ * Trains models on labelled rows. {@link Fitter} is the entry point:
+ *
+ * <ol>
+ *   <li>{@code MatrixExtractor} extracts the features of all rows into a {@code FeatureMatrix}.
+ *   <li>{@code LinearTrainer} passes it to the Tribuo trainer that a {@link org.parasift.train.fit.TrainerSpec} describes.
+ *   <li>{@code LinearExport} converts the weights to a {@link org.parasift.classify.Model} and checks its probabilities.
+ *   <li>{@link StrongestFeatures} recovers the names of the highest-weighted features.
+ * </ol>
+ *
+ * <p>{@link BinaryRelevance} trains multi-label models, and {@link TribuoFit} models that stay in Tribuo's format. The
+ * markup model also uses {@link TreeFitter} for boosted trees and {@link TextScoreFitter} for n-gram scores.
+ */
 @NullMarked
 package org.parasift.train.internal.fit;
 

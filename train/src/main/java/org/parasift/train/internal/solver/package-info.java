@@ -1,4 +1,8 @@
-/** Solves linear models on a sparse matrix. Start with {@code LogisticTrainer}. */
+/**
+ * Solves linear models on a {@link FeatureMatrix}. The entry points are {@link LogisticTrainer}, {@link LibLinearProblem}
+ * and {@link NaiveBayesTrainer}, which each return a {@link LinearFit}. {@link PlattScaling} and
+ * {@link IsotonicRegression} calibrate probabilities.
+ */
 @NullMarked
 package org.parasift.train.internal.solver;
 

@@ -1,4 +1,7 @@
-/** Hashes and compares texts and labels. Start with {@code Clusters}. */
+/**
+ * Compares texts and formats tables. Start with {@link ArticleGroups}, which keeps near-duplicates in one fold by means of
+ * {@link Clusters}. {@link Sketches} and {@link Hashes} identify training data, and {@link LabelTable} prints scores.
+ */
 @NullMarked
 package org.parasift.train.internal.text;
 
