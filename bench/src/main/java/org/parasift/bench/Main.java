@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.parasift.bench.report.BenchException;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.data.CommandLineMessage;
 import picocli.CommandLine;
 
 /** Starts {@code parasift bench}. Exit codes: 0 success; 1 regression, invalid input or I/O error; 2 usage error. */
@@ -59,6 +60,6 @@ public final class Main {
         if (e instanceof java.nio.file.NoSuchFileException missing) {
             return missing.getFile() + ": no such file";
         }
-        return e.getMessage() == null ? e.toString() : e.getMessage();
+        return CommandLineMessage.of(e);
     }
 }

@@ -22,6 +22,7 @@ import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.data.IoMessages;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -223,6 +224,6 @@ public final class Parasift {
         if (e instanceof FileSystemException trouble && trouble.getFile() != null) {
             return IoMessages.of(trouble.getFile(), trouble);
         }
-        return e.getMessage() == null ? e.toString() : e.getMessage();
+        return CommandLineMessage.of(e);
     }
 }

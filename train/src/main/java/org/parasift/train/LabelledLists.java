@@ -13,12 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.parasift.io.internal.data.JsonObject;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 
 /**
@@ -50,7 +50,7 @@ final class LabelledLists {
         }
         if (corpus.labels().size() < 2) {
             throw new IllegalArgumentException("all texts have the label "
-                    + InputException.quote(corpus.labels().get(0)) + " (expected two or more labels)");
+                    + MalformedDataException.quote(corpus.labels().get(0)) + " (expected two or more labels)");
         }
         return corpus;
     }

@@ -19,6 +19,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.LabelledFile;
 import org.parasift.train.internal.eval.Interrupts;
 import org.parasift.train.internal.options.NamedRecipe;
@@ -74,7 +75,9 @@ public final class Training {
     private Training(TrainingData data) {
         this(
                 data,
-                Stream.concat(data.corpus().notices().lines().stream(), data.corpus().suggestionWarning().stream())
+                Stream.concat(
+                                data.corpus().notices().lines().stream(),
+                                CorpusChecks.suggestionWarning(data.corpus()).stream())
                         .toList());
     }
 
@@ -298,10 +301,10 @@ public final class Training {
         Outcome outcome = Routes.select(data, chosen).train(Progress.NONE);
         Interrupts.check();
         if (!chosen.anyway() && outcome.objection().isPresent()) {
-            throw data.corpus()
-                    .invalid(
-                            outcome.objection().get(),
-                            "labels that improve the model; Training.anyway() accepts these");
+            throw CorpusChecks.invalid(
+                    data.corpus(),
+                    outcome.objection().get(),
+                    "labels that improve the model; Training.anyway() accepts these");
         }
         return new TrainingResult(outcome, notes);
     }

@@ -13,6 +13,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.internal.data.CorpusChecks;
 
 /** A set of labelled texts in two parts. The test part is used only after all settings are chosen. */
 public record TextDataset(String name, Path trainFile, Corpus train, Corpus test) {
@@ -21,7 +22,7 @@ public record TextDataset(String name, Path trainFile, Corpus train, Corpus test
     /** Reads the parts {@code NAME-train} and {@code NAME-test}; see {@link #find}. */
     public static TextDataset read(Path folder, String name) throws IOException {
         Path trainFile = find(folder, name + "-train");
-        Corpus train = CorpusReader.readCsv(trainFile, CsvColumns.USUAL).trainable();
+        Corpus train = CorpusChecks.trainable(CorpusReader.readCsv(trainFile, CsvColumns.USUAL));
         Corpus test = CorpusReader.readCsv(find(folder, name + "-test"), CsvColumns.USUAL);
         return new TextDataset(name, trainFile, train, test);
     }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.io.internal.data.JsonWriter;
 
 /**
  * A report made of tables, such as the accuracy of models. Its JSON holds everything needed to render the pages again.
@@ -64,7 +64,7 @@ public record ScoreReport(
         hashes.forEach(json.putObject("sha256")::put);
         var array = json.putArray("tables");
         tables.forEach(table -> array.add(TableJson.write(table)));
-        return Evaluation.text(json.put("name", name).put("title", title).put("finding", finding));
+        return JsonWriter.indented(json.put("name", name).put("title", title).put("finding", finding));
     }
 
     /** Reads a report that another program wrote in the format of {@link #json}. */

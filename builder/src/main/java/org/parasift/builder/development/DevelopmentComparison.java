@@ -15,7 +15,7 @@ import org.parasift.builder.development.StorySet.Layout;
 import org.parasift.builder.development.Workload.Input;
 import org.parasift.builder.measures.PageFolds;
 import org.parasift.builder.topic.TopicData;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -30,7 +30,7 @@ import org.parasift.train.corpus.InputException;
  * @param notices what the readers skipped or guessed
  */
 public record DevelopmentComparison(
-        List<SetResult> sets, List<SpeedComparison> speed, List<Skipped> skipped, Notices notices) {
+        List<SetResult> sets, List<SpeedComparison> speed, List<Skipped> skipped, List<Corpus.ReadLog> notices) {
     /** The file of advertisements and soft news, relative to the data folder. */
     public static final String UNRELATED = "unrelated/development.jsonl.xz";
 
@@ -111,7 +111,7 @@ public record DevelopmentComparison(
         Plan plan = models.a().kind() == ComparedModel.Kind.MARKUP ? MARKUP_MODELS : TEXT_MODELS;
         List<SetResult> results = new ArrayList<>();
         Set<Skipped> skipped = new LinkedHashSet<>();
-        Notices notices = new Notices();
+        List<Corpus.ReadLog> notices = new ArrayList<>();
         for (DevelopmentSet set : plan.sets) {
             List<String> missing = set.files().stream()
                     .filter(file -> Files.notExists(folder.resolve(file)))
@@ -137,7 +137,7 @@ public record DevelopmentComparison(
 
     /** Scores both models on {@link #UNRELATED} only. */
     public static List<SetResult> scoreUnrelated(Path folder, ModelPair models, long seed) throws IOException {
-        return new UnrelatedSet(UNRELATED).compare(folder, models, seed, new Notices());
+        return new UnrelatedSet(UNRELATED).compare(folder, models, seed, new ArrayList<>());
     }
 
     /**

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.builder.data.NewsData;
 import org.parasift.builder.measures.SplicedArticle;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
@@ -29,7 +29,8 @@ record MovedNoticeSet(ParagraphSet source) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+            throws IOException {
         String title = source.title() + ", notices";
         return source.unseen(folder, models).flatMap(MovedNoticeSet::move).stream()
                 .map(rows -> LineMetrics.scoreNotices(title, source.file(), rows, KINDS, models, seed))

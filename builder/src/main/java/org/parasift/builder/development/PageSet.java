@@ -13,8 +13,8 @@ import org.parasift.builder.development.Metric.Kind;
 import org.parasift.builder.measures.PageFolds;
 import org.parasift.builder.measures.PageScore;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.markup.LabelledPage;
 import org.parasift.train.internal.text.Hashes;
 
@@ -31,7 +31,8 @@ record PageSet(String title, String file) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+            throws IOException {
         Path path = folder.resolve(file);
         ArticleCleaner a = models.a().cleaner().anyTopic();
         ArticleCleaner b = models.b().cleaner().anyTopic();

@@ -2,18 +2,19 @@ package org.parasift.builder.development;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.builder.data.NewsData;
-import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.Site;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.data.CorpusChecks;
 
 /** A table of labelled paragraphs, which measures boilerplate removal with the topic filter off. */
 record ParagraphSet(String title, String file, Rows rows) implements DevelopmentSet {
@@ -33,7 +34,8 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+            throws IOException {
         return unseen(folder, models, notices).stream()
                 .map(unseen -> LineMetrics.score(title, file, unseen, models, seed))
                 .toList();
@@ -41,14 +43,15 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
 
     /** Reads the rows for a set that is derived from this one, which has already reported the reader's notices. */
     Optional<UnseenRows> unseen(Path folder, ModelPair models) throws IOException {
-        return unseen(folder, models, new Notices());
+        return unseen(folder, models, new ArrayList<>());
     }
 
-    private Optional<UnseenRows> unseen(Path folder, ModelPair models, Notices notices) throws IOException {
+    private Optional<UnseenRows> unseen(Path folder, ModelPair models, List<Corpus.ReadLog> notices)
+            throws IOException {
         Corpus all = read(folder.resolve(file));
-        notices.addAll(all.notices());
-        all.requireArticles();
-        all.requireLabels(NewsData.LABELS, "the built-in model", "");
+        notices.add(all.notices());
+        CorpusChecks.requireArticles(all);
+        CorpusChecks.requireLabels(all, NewsData.LABELS, "the built-in model", "");
         TrainingOverlap overlap = rows == Rows.UNLICENSED
                 ? TrainingOverlap.ofSkippedRows(all, models)
                 : TrainingOverlap.ofWholeFile(all, models);

@@ -12,7 +12,7 @@ import org.parasift.builder.measures.ScraperCorpus;
 import org.parasift.builder.measures.ScraperCorpus.Page;
 import org.parasift.builder.measures.StoryCounter;
 import org.parasift.builder.measures.StoryCounter.Counts;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.train.corpus.Corpus;
 
 /**
  * The texts that real scrapers extracted from pages with ground truth. The {@linkplain PageFolds held-out pages} are in
@@ -28,7 +28,8 @@ record ScrapedSet(String title, String file, String pageFile, int step) implemen
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+            throws IOException {
         ScraperCorpus corpus = ScraperCorpus.read(
                 folder.resolve(pageFile),
                 folder.resolve(file),

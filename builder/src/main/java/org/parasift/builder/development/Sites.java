@@ -2,6 +2,7 @@ package org.parasift.builder.development;
 
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
@@ -20,7 +21,7 @@ final class Sites {
     static SamplingUnits of(Corpus corpus) {
         for (Example row : corpus.examples()) {
             if (row.site().isEmpty()) {
-                String article = InputException.quote(row.article().id());
+                String article = MalformedDataException.quote(row.article().id());
                 throw new InputException(corpus.file(), row.line(), "no site for article " + article, "a site name");
             }
         }

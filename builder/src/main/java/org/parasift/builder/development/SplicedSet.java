@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.parasift.builder.measures.SplicedArticle;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.markup.JsonLines;
 
@@ -48,7 +48,8 @@ record SplicedSet(ParagraphSet source, String file) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+            throws IOException {
         Map<String, Header> headers = new HashMap<>();
         JsonLines.read(folder.resolve(file), List.of("id"), new HashMap<>(), (json, line) -> {
             String title =

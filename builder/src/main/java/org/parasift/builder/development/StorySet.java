@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.parasift.builder.development.CleanedTexts.Text;
 import org.parasift.builder.measures.StoryCounter;
 import org.parasift.builder.measures.StoryCounter.Counts;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.markup.JsonLines;
 
 /**
@@ -60,7 +60,8 @@ record StorySet(String title, String file, String unit, int step, List<Layout> l
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+            throws IOException {
         Map<String, String> hashes = new HashMap<>();
         List<Story> stories = read(folder.resolve(file), hashes);
         if (stories.isEmpty()) {

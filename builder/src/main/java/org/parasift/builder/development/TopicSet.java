@@ -10,7 +10,7 @@ import org.parasift.builder.measures.TopicDraw;
 import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.io.internal.data.Notices;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Corpus;
@@ -32,7 +32,8 @@ record TopicSet(String title, String file) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+            throws IOException {
         Corpus all = read(folder.resolve(file));
         return UnseenRows.of(all, TrainingOverlap.ofWholeFile(all, models)).stream()
                 .map(rows -> score(rows, models, seed))
@@ -64,7 +65,7 @@ record TopicSet(String title, String file) implements DevelopmentSet {
     private static Example row(String file, TopicArticle source) {
         Article article = ParagraphSplitter.split(source.id(), source.text());
         if (article.paragraphs().isEmpty()) {
-            throw new InputException(file, 0, "empty article " + InputException.quote(source.id()), "a text");
+            throw new InputException(file, 0, "empty article " + MalformedDataException.quote(source.id()), "a text");
         }
         String label = source.label() == TopicLabel.OTHER ? NewsData.SPAM : NewsData.ON_TOPIC;
         return new Example(article, 0, label, "", Sure.YES, source.site(), 0, new Example.Metadata(source.title(), ""));

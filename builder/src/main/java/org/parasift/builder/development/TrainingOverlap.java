@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 
 /**
  * The part of a set that the models were trained on, according to their manifests. If it is the whole set, all
@@ -61,10 +61,10 @@ public record TrainingOverlap(List<String> trainedOn, List<String> excluded) {
     }
 
     private static List<String> copies(Corpus corpus, ComparedModel model) {
-        return Evaluation.leaked(model.classifier(), corpus);
+        return TrainedOn.leaked(model.classifier(), corpus);
     }
 
     private static boolean hasSketches(ComparedModel model) {
-        return model.classifier().model().manifest().containsKey(Evaluation.SKETCHES);
+        return model.classifier().model().manifest().containsKey(TrainedOn.SKETCHES);
     }
 }

@@ -1,6 +1,6 @@
 package org.parasift.builder.examples;
 
-import static org.parasift.train.corpus.InputException.quote;
+import static org.parasift.io.internal.data.MalformedDataException.quote;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.parasift.io.internal.data.IoMessages;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Resources;
 import org.parasift.io.internal.data.Suggestion;
 import org.parasift.train.corpus.InputException;
@@ -63,7 +64,7 @@ public final class BuiltInSettings {
 
     private static void requireKnown(String file, Property property) {
         if (!DEFAULTS.keys().contains(property.key())) {
-            String problem = "unknown setting " + InputException.quote(property.key());
+            String problem = "unknown setting " + MalformedDataException.quote(property.key());
             String likely = Suggestion.of(property.key(), DEFAULTS.keys())
                     .map(key -> ", such as " + key)
                     .orElse("");

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.parasift.builder.data.NewsData;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.text.Sketches;
 
@@ -21,7 +21,7 @@ final class NewsManifest {
         manifest.put("data.articles", Integer.toString(articles(data.labelled()).size()));
         manifest.put("data.counted", counted(data.labelled()));
         manifest.put("data.raw", Integer.toString(data.raw().size()));
-        manifest.put(Evaluation.SKETCHES, Sketches.of(articles(data.rows())).toString());
+        manifest.put(TrainedOn.SKETCHES, Sketches.of(articles(data.rows())).toString());
         manifest.put("seed", Long.toString(seed));
         return manifest;
     }

@@ -35,7 +35,7 @@ import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.ExitCode;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Hashes;
 
 /** Runs {@code compare --development} on synthetic data, with two linear models whose errors are known. */
@@ -443,7 +443,7 @@ class CompareDevelopmentTest {
         manifest.put("data.sha256." + FRESH, "0");
 
         JsonNode withSketches = set(json(weak, withManifest(manifest)), FRESH);
-        manifest.remove(Evaluation.SKETCHES);
+        manifest.remove(TrainedOn.SKETCHES);
         JsonNode withoutSketches = set(json(weak, withManifest(manifest)), FRESH);
 
         assertThat(withSketches.path("articles").asInt()).isEqualTo(ARTICLES);

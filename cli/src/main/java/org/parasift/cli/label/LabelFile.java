@@ -30,6 +30,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.text.Hashes;
 
 /**
@@ -97,8 +98,8 @@ public final class LabelFile {
                     "columns that would be lost: " + String.join(", ", others),
                     "a new file, or one with the columns " + String.join(", ", COLUMNS));
         }
-        Corpus corpus = CorpusReader.read(path, CsvColumns.USUAL, false).spelledLike(LABELS);
-        corpus.requireLabels(LABELS, "this command", "");
+        Corpus corpus = CorpusReader.readCsv(path, CsvColumns.USUAL).spelledLike(LABELS);
+        CorpusChecks.requireLabels(corpus, LABELS, "this command", "");
         rows.putAll(Example.byArticle(corpus.examples()));
     }
 

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.data.Resources;
+import org.parasift.train.internal.data.CommandLineMessage;
 
 /**
  * Serves the labelling page and its API on the loopback address only.
@@ -162,7 +163,7 @@ public final class LabelServer implements AutoCloseable {
         } catch (JsonProcessingException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Reply.refused(400, "invalid request: " + e.getMessage());
         } catch (IOException e) {
-            return Reply.refused(500, String.valueOf(e.getMessage()));
+            return Reply.refused(500, CommandLineMessage.of(e));
         }
     }
 

@@ -21,6 +21,7 @@ import org.parasift.train.internal.adapt.DecisionChange;
 import org.parasift.train.internal.adapt.LabellingOrder;
 import org.parasift.train.internal.adapt.LatestEffect;
 import org.parasift.train.internal.adapt.SiteAdapter;
+import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 
 /** Adapts the model in the background as labels arrive. Of the requests made while it is busy, only the last is run. Thread-safe. */
@@ -103,7 +104,7 @@ final class SiteTraining implements AutoCloseable {
             lesson = learn(labelled);
             failure = "";
         } catch (RuntimeException | OutOfMemoryError e) {
-            failure = String.valueOf(e.getMessage());
+            failure = CommandLineMessage.of(e);
         }
     }
 

@@ -8,10 +8,12 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.numerals.NumberFormats;
+import org.parasift.train.corpus.Corpus;
 
 /**
  * A command's standard streams, their terminal properties, and the project folder. Results go to {@link #out()} and messages to
@@ -161,8 +163,17 @@ public final class Console {
 
     /** Reports what a reader skipped or guessed, and how many malformed sequences it replaced. */
     public void tell(Notices notices, long replaced) {
-        notices.lines().forEach(this::complain);
-        notices.skipped().forEach(counts::skip);
+        tell(notices.lines(), notices.skipped(), replaced);
+    }
+
+    /** Reports what the reader of labelled data noticed. */
+    public void tell(Corpus.ReadLog log, long replaced) {
+        tell(log.lines(), log.skipped(), replaced);
+    }
+
+    private void tell(List<String> lines, Map<String, Long> skipped, long replaced) {
+        lines.forEach(this::complain);
+        skipped.forEach(counts::skip);
         if (replaced > 0) {
             complain(NumberFormats.count(replaced, "malformed sequence") + " replaced by U+FFFD");
         }

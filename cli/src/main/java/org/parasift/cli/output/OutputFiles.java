@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
@@ -200,7 +201,7 @@ public final class OutputFiles implements AutoCloseable {
     }
 
     private static String quoteFirstLine(byte[] text) {
-        return InputException.quote(
+        return MalformedDataException.quote(
                 new String(text, StandardCharsets.UTF_8).lines().findFirst().orElse(""));
     }
 

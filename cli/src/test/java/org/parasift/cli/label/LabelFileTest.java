@@ -70,7 +70,7 @@ class LabelFileTest {
         assertThat(file).content().doesNotContain("title");
         new Labelling(LabelFile.open(file), List.of(new Labelling.Source(TALKS, "", "Border, talks")))
                 .label(0, 2, 2, "spam", "", Sure.YES);
-        assertThat(CorpusReader.read(file, CsvColumns.USUAL, false).examples())
+        assertThat(CorpusReader.readCsv(file, CsvColumns.USUAL).examples())
                 .extracting(row -> row.metadata().title())
                 .containsOnly("Border, talks");
         assertThat(open().title(0)).isEqualTo("Border, talks");
@@ -81,7 +81,7 @@ class LabelFileTest {
         Labelling labelling = open();
         labelling.finish(0, 0, List.of("on-topic", "on-topic", "spam"), true);
         labelling.label(1, 0, 0, "on-topic", "", Sure.NO);
-        Corpus read = CorpusReader.read(folder.resolve("site.csv"), CsvColumns.USUAL, false);
+        Corpus read = CorpusReader.readCsv(folder.resolve("site.csv"), CsvColumns.USUAL);
         assertThat(read.articles()).extracting(Article::id).containsExactly("talks", "strike");
         assertThat(read.examples())
                 .extracting(Example::text)

@@ -1,11 +1,9 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.train.corpus.InputException.quote;
+import static org.parasift.io.internal.data.MalformedDataException.quote;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,15 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
-import org.parasift.train.internal.text.SeveralLabels;
+import org.parasift.train.internal.wording.JavaWording;
 
 /**
- * A set of labelled articles or standalone texts.
+ * A set of labelled articles or standalone texts, as {@link CorpusReader} returns it. Immutable.
  *
  * @param name the file or folder, as the user named it
  * @param file the file that contains the labels, for messages
@@ -40,16 +36,62 @@ public record Corpus(
         List<Example> examples,
         SortedMap<String, String> hashes,
         long replaced,
-        Notices notices) {
+        ReadLog notices) {
+    /**
+     * What a reader noticed in the data, as the command line reports it. {@link Corpus#warnings} has Java's wording.
+     *
+     * @param lines one message per kind of problem, starting with its first places
+     * @param skipped the number of skipped records by cause
+     * @param namedCharset the name of the charset, if the options specified one
+     */
+    public record ReadLog(List<String> lines, Map<String, Long> skipped, Optional<String> namedCharset) {
+        private static final ReadLog EMPTY = new ReadLog(List.of(), Map.of(), Optional.empty());
+
+        /**
+         * Copies the collections.
+         *
+         * @param lines the messages
+         * @param skipped the number of skipped records by cause
+         * @param namedCharset the name of the charset
+         */
+        public ReadLog {
+            lines = List.copyOf(lines);
+            skipped = Collections.unmodifiableMap(new LinkedHashMap<>(skipped));
+        }
+    }
+
+    /** The corpus without rows. */
     public static final Corpus EMPTY = new Corpus("", "", false, List.of(), List.of(), new TreeMap<>(), 0);
 
+    /**
+     * Copies the collections.
+     *
+     * @param name the name of the data
+     * @param file the file that contains the labels
+     * @param plain whether the rows are standalone texts
+     * @param articles the articles
+     * @param examples all rows, by article and paragraph
+     * @param hashes the hash of each input
+     * @param replaced the number of replaced byte sequences
+     * @param notices what the reader noticed
+     */
     public Corpus {
         articles = List.copyOf(articles);
         examples = List.copyOf(examples);
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
     }
 
-    /** Creates a corpus without notices. */
+    /**
+     * Creates a corpus without notices.
+     *
+     * @param name the name of the data
+     * @param file the file that contains the labels
+     * @param plain whether the rows are standalone texts
+     * @param articles the articles
+     * @param examples all rows, by article and paragraph
+     * @param hashes the hash of each input
+     * @param replaced the number of replaced byte sequences
+     */
     public Corpus(
             String name,
             String file,
@@ -58,28 +100,17 @@ public record Corpus(
             List<Example> examples,
             SortedMap<String, String> hashes,
             long replaced) {
-        this(name, file, plain, articles, examples, hashes, replaced, new Notices());
+        this(name, file, plain, articles, examples, hashes, replaced, ReadLog.EMPTY);
     }
 
-    /** Returns the distinct labels of the {@linkplain #counted() counted rows}, sorted. */
+    /** {@return the distinct labels of the {@linkplain #counted() counted rows}, sorted} */
     public List<String> labels() {
         return counted().stream().map(Example::label).distinct().sorted().toList();
     }
 
-    /** Returns the rows that are trained on and scored, in order: those not marked {@link Sure#NO}. */
+    /** {@return the rows that are trained on and scored, in order: those not marked {@link Sure#NO}} */
     public List<Example> counted() {
         return examples.stream().filter(Example::counts).toList();
-    }
-
-    /** Returns a warning if any labels are accepted suggestions of the labelling page. */
-    public Optional<String> suggestionWarning() {
-        List<Example> rows = counted();
-        long accepted = rows.stream().filter(row -> row.metadata().accepted()).count();
-        return accepted == 0
-                ? Optional.empty()
-                : Optional.of(
-                        accepted + " of " + rows.size() + " labels are accepted model suggestions, so scores on them"
-                                + " are not an independent test (label a test set with 'parasift label --blind')");
     }
 
     /** {@return the site of each article by its ID, or an empty string if it has none} */
@@ -89,7 +120,17 @@ public record Corpus(
         return Collections.unmodifiableMap(sites);
     }
 
-    /** Returns this corpus without the articles that have the given IDs. */
+    /** {@return one message per kind of problem in the data, such as skipped rows and merged label spellings} */
+    public List<String> warnings() {
+        return notices.lines().stream().map(JavaWording::of).toList();
+    }
+
+    /**
+     * Removes articles or texts.
+     *
+     * @param ids their IDs
+     * @return a copy without them
+     */
     public Corpus without(Set<String> ids) {
         List<Article> others =
                 articles.stream().filter(article -> !ids.contains(article.id())).toList();
@@ -100,33 +141,11 @@ public record Corpus(
     }
 
     /**
-     * Checks that every label is among a model's {@code known} labels.
+     * Respells labels that differ from others only in case, spaces, hyphens or underscores.
      *
-     * @param model the model's name in the message
-     * @param consequence text to append to the message
-     * @throws InputException if a row has an unknown label or several labels
+     * @param others the spellings to use, such as the labels of a model
+     * @return a copy
      */
-    public void requireLabels(Collection<String> known, String model, String consequence) {
-        rejectSeveralLabels(known);
-        for (Example row : counted()) {
-            if (!known.contains(row.label())) {
-                throw new InputException(
-                        file,
-                        row.line(),
-                        "label " + quote(row.label()),
-                        "a label of " + model + ": " + String.join(", ", known) + consequence);
-            }
-        }
-    }
-
-    /** Throws {@link InputException} if the rows are standalone texts rather than paragraphs of articles. */
-    public void requireArticles() {
-        if (plain) {
-            throw invalid("standalone texts", "articles, with the columns article, paragraph, label and text");
-        }
-    }
-
-    /** Returns a copy with labels respelled to match {@code others} in case, spaces, hyphens and underscores. */
     public Corpus spelledLike(Iterable<String> others) {
         return spelled(new LabelSpellings(others), new Notices());
     }
@@ -145,43 +164,10 @@ public record Corpus(
         return new Corpus(name, file, plain, articles, spelled, hashes, replaced, notices);
     }
 
-    /** Returns this corpus, or throws {@link InputException} if it has fewer than two labels or a row with several. */
-    public Corpus trainable() {
-        rejectSeveralLabels(Set.of());
-        List<String> labels = labels();
-        if (labels.size() < 2) {
-            String otherwise = labels.size() == 1 && notices.skipped().containsKey("no label")
-                    ? "fill the empty cells with a second label, or see --multi-label and --label-column"
-                    : "see --label-column";
-            String advice = labels.equals(List.of("spam")) && !plain
-                    ? "also label the story paragraphs, as on-topic"
-                    : otherwise;
-            throw invalid(
-                    labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),
-                    "rows of two or more labels; " + advice);
-        }
-        return this;
-    }
-
-    /** Creates the exception for a problem with the data as a whole. */
-    public InputException invalid(String found, String expected) {
-        return new InputException(file, 0, found, expected);
-    }
-
-    /** Rejects the first row that has several labels, unless a model knows the combination as one. */
-    private void rejectSeveralLabels(Collection<String> known) {
-        Set<String> checked = new HashSet<>(known);
-        Predicate<String> several = SeveralLabels.among(
-                Stream.concat(labels().stream(), known.stream()).distinct().toList());
-        for (Example row : counted()) {
-            if (checked.add(row.label()) && several.test(row.label())) {
-                throw new InputException(
-                        file,
-                        row.line(),
-                        "several labels for one text, " + quote(row.label()),
-                        "one label; to allow several, train with --multi-label");
-            }
-        }
+    /** Returns a copy with everything that a reader has noticed. */
+    Corpus withNotices(Notices all) {
+        ReadLog log = new ReadLog(all.lines(), all.skipped(), all.namedCharset());
+        return new Corpus(name, file, plain, articles, examples, hashes, replaced, log);
     }
 
     /** Returns a summary, such as {@code seeds: 120 paragraphs in 5 articles (on-topic 90, spam 30)}. */

@@ -25,16 +25,62 @@ public record CorpusOptions(
         boolean naIsLabel,
         long largest,
         UnaryOperator<String> markup) {
-    /** Returns the default options. If {@code lenient}, malformed bytes are replaced and malformed records skipped. */
-    public static CorpusOptions of(CsvColumns columns, boolean lenient) {
+    /**
+     * Returns the default options: the format is detected, the charset is UTF-8, malformed input is an error, rows
+     * without a text or label are skipped, and HTML is not converted.
+     *
+     * @param columns the names of the columns
+     * @return the options
+     */
+    public static CorpusOptions of(CsvColumns columns) {
         return new CorpusOptions(
                 columns,
                 Optional.empty(),
-                lenient,
+                false,
                 false,
                 Optional.empty(),
                 false,
                 Integer.MAX_VALUE,
                 UnaryOperator.identity());
+    }
+
+    /**
+     * Sets the charset.
+     *
+     * @param charset the charset of files without a byte order mark
+     * @return a copy
+     */
+    public CorpusOptions withEncoding(Charset charset) {
+        return new CorpusOptions(columns, Optional.of(charset), lenient, strict, json, naIsLabel, largest, markup);
+    }
+
+    /**
+     * Sets how malformed input is handled.
+     *
+     * @param isLenient whether to replace malformed bytes and skip malformed records
+     * @return a copy
+     */
+    public CorpusOptions withLenient(boolean isLenient) {
+        return new CorpusOptions(columns, encoding, isLenient, strict, json, naIsLabel, largest, markup);
+    }
+
+    /**
+     * Sets how rows without a text or label are handled.
+     *
+     * @param isStrict whether to reject them instead of skipping them
+     * @return a copy
+     */
+    public CorpusOptions withStrict(boolean isStrict) {
+        return new CorpusOptions(columns, encoding, lenient, isStrict, json, naIsLabel, largest, markup);
+    }
+
+    /**
+     * Sets how values such as {@code NA} and {@code null} are read.
+     *
+     * @param isLabel whether they are labels rather than missing
+     * @return a copy
+     */
+    public CorpusOptions withNaAsLabel(boolean isLabel) {
+        return new CorpusOptions(columns, encoding, lenient, strict, json, isLabel, largest, markup);
     }
 }

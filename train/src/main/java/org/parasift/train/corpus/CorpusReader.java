@@ -1,8 +1,7 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.train.corpus.InputException.quote;
+import static org.parasift.io.internal.data.MalformedDataException.quote;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -30,6 +29,7 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
 import org.parasift.train.internal.text.Hashes;
+import org.parasift.train.internal.wording.RewordedIOException;
 
 /**
  * Reads labelled data from a table, JSON, a fastText file, a Label Studio export or a folder. Files may be compressed.
@@ -57,39 +57,61 @@ public final class CorpusReader {
         options.encoding().ifPresent(notices::readAs);
     }
 
-    /** Reads a file or folder. */
+    /**
+     * Reads a file or folder in any supported format, with the {@linkplain CorpusOptions#of default options}.
+     *
+     * @param file the file or folder
+     * @param columns the names of the columns, such as {@link CsvColumns#USUAL}
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     */
+    public static Corpus readCsv(Path file, CsvColumns columns) throws IOException {
+        return read(file, CorpusOptions.of(columns));
+    }
+
+    /**
+     * Reads a folder of articles and its {@code labels.csv}.
+     *
+     * @param folder the folder
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     */
+    public static Corpus readSeeds(Path folder) throws IOException {
+        return new CorpusReader(CorpusOptions.of(CsvColumns.USUAL)).folder(folder);
+    }
+
+    /**
+     * Reads a file or folder with other options, such as a charset.
+     *
+     * @param path the file or folder
+     * @param options how to read it
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     */
     public static Corpus read(Path path, CorpusOptions options) throws IOException {
         return new CorpusReader(options).fileOrFolder(path);
     }
 
-    /** Reads a stream to its end and closes it. Messages refer to it by {@code name}. */
+    /**
+     * Reads a stream to its end and closes it.
+     *
+     * @param file the contents of a file
+     * @param name its name, for messages
+     * @param options how to read it
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     */
     public static Corpus read(InputStream file, String name, CorpusOptions options) throws IOException {
         return new CorpusReader(options).file(name, file);
-    }
-
-    /** Reads a file or folder with the {@linkplain CorpusOptions#of default options}. */
-    public static Corpus read(Path path, CsvColumns columns, boolean lenient) throws IOException {
-        return read(path, CorpusOptions.of(columns, lenient));
-    }
-
-    /** Reads a file's contents with the {@linkplain CorpusOptions#of default options}. Messages call it {@code name}. */
-    public static Corpus read(byte[] csv, String name, CsvColumns columns, boolean lenient) throws IOException {
-        return read(new ByteArrayInputStream(csv), name, CorpusOptions.of(columns, lenient));
-    }
-
-    /** Reads a folder of articles and its {@code labels.csv}. */
-    public static Corpus readSeeds(Path folder) throws IOException {
-        return new CorpusReader(CorpusOptions.of(CsvColumns.USUAL, false)).folder(folder);
-    }
-
-    /** Reads a file or folder, rejecting malformed records. */
-    public static Corpus readCsv(Path file, CsvColumns columns) throws IOException {
-        return read(file, columns, false);
     }
 
     /** Creates a reader that keeps label cells as they are, for {@code MultiLabelCorpus}. */
     static CorpusReader forLabelCells(CorpusOptions options) {
         return new CorpusReader(options, LabelledRows.Kind.MULTI_LABEL);
+    }
+
+    Notices notices() {
+        return notices;
     }
 
     Corpus fileOrFolder(Path path) throws IOException {
@@ -126,7 +148,7 @@ public final class CorpusReader {
             notices.addAll(rows.notices);
             return rows;
         } catch (IOException e) {
-            throw new IOException(IoMessages.of(name, e), e);
+            throw new RewordedIOException(IoMessages.of(name, e), e);
         }
     }
 
@@ -146,16 +168,16 @@ public final class CorpusReader {
         List<Example> ofKinds = examples.stream()
                 .map(row -> row.labelled(row.label(), kinds.of(row.kind()), row.sure()))
                 .toList();
-        Corpus corpus = new Corpus(name, file, plain, articles, ofKinds, hashes, replaced, notices);
+        Corpus corpus = new Corpus(name, file, plain, articles, ofKinds, hashes, replaced);
         if (kind == LabelledRows.Kind.MULTI_LABEL) {
-            return corpus;
+            return corpus.withNotices(notices);
         }
         Corpus spelled = corpus.spelled(labels, notices);
         reportSimilarLabels(spelled.counted(), file);
         if (plain) { // the label of a paragraph may rightly depend on its article
             reportConflicts(spelled.counted(), file);
         }
-        return spelled;
+        return spelled.withNotices(notices);
     }
 
     private void reportConflicts(List<Example> rows, String file) {

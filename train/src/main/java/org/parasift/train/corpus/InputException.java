@@ -1,6 +1,7 @@
 package org.parasift.train.corpus;
 
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.train.internal.wording.JavaWording;
 
 /**
  * Signals invalid input. The message gives the file, line, value and expectation, as in {@code seeds/labels.csv:41:
@@ -9,42 +10,71 @@ import org.parasift.io.internal.data.MalformedDataException;
 public final class InputException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The file, as the user named it. */
     private final String file;
+
+    /** The 1-based line, or 0. */
     private final long line;
 
-    /** Creates an exception for a file, as the user named it, and a 1-based line, or 0 if the line is unknown. */
+    /** The message before it is reworded for Java. */
+    private final String commandLineMessage;
+
+    /**
+     * Creates an exception for an unexpected value.
+     *
+     * @param file the file, as the user named it
+     * @param line the 1-based line, or 0 if unknown
+     * @param value what was found
+     * @param expected what was expected
+     */
     public InputException(String file, long line, String value, String expected) {
         this(file, line, value + " (expected " + expected + ")");
     }
 
-    /** Creates an exception from a complete description. */
-    InputException(String file, long line, String message) {
-        super(file + (line > 0 ? ":" + line : "") + ": " + message);
+    /**
+     * Creates an exception from a complete description.
+     *
+     * @param file the file, as the user named it
+     * @param line the 1-based line, or 0 if unknown
+     * @param problem the message without the file and line
+     */
+    public InputException(String file, long line, String problem) {
+        super(place(file, line) + JavaWording.of(problem));
         this.file = file;
         this.line = line;
+        this.commandLineMessage = place(file, line) + problem;
     }
 
-    /** Returns the file, as the user named it. */
+    private static String place(String file, long line) {
+        return file + (line > 0 ? ":" + line : "") + ": ";
+    }
+
+    /** Adds the file name to a reader's exception. */
+    static InputException in(String file, MalformedDataException found) {
+        return new InputException(file, found.line(), String.valueOf(found.getMessage())).causedBy(found);
+    }
+
+    /** {@return the file, as the user named it} */
     public String file() {
         return file;
     }
 
-    /** Returns the 1-based line, or 0 if unknown. */
+    /** {@return the 1-based line, or 0 if unknown} */
     public long line() {
         return line;
     }
 
-    /** Quotes a value for a message, escaping control characters and truncating it if long. */
-    public static String quote(String value) {
-        return MalformedDataException.quote(value);
+    /** {@return the message with the options of the {@code parasift} command in place of Java's methods} */
+    public String commandLineMessage() {
+        return commandLineMessage;
     }
 
-    /** Adds the file name to a reader's exception. */
-    public static InputException in(String file, MalformedDataException found) {
-        return new InputException(file, found.line(), String.valueOf(found.getMessage())).causedBy(found);
-    }
-
-    /** Sets the cause and returns this exception. */
+    /**
+     * Sets the cause.
+     *
+     * @param cause the failure behind this one
+     * @return this exception
+     */
     public InputException causedBy(Throwable cause) {
         initCause(cause);
         return this;

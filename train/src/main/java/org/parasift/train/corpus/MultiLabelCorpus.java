@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.train.corpus.InputException.quote;
+import static org.parasift.io.internal.data.MalformedDataException.quote;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,48 +44,79 @@ public final class MultiLabelCorpus {
                 labelSets.stream().flatMap(List::stream).distinct().sorted().toList();
     }
 
-    /** Reads a file with the columns {@code text} and {@code label}, and the {@linkplain #SEPARATOR default separator}. */
+    /**
+     * Reads a file with the columns {@code text} and {@code label}, and the {@linkplain #SEPARATOR default separator}.
+     *
+     * @param path the file
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     * @throws InputException if the data is invalid
+     */
     public static MultiLabelCorpus read(Path path) throws IOException {
-        return read(path, CorpusOptions.of(CsvColumns.USUAL, false), SEPARATOR);
+        return read(path, CorpusOptions.of(CsvColumns.USUAL), SEPARATOR);
     }
 
-    /** Reads a file in any format of {@link CorpusReader}. Throws {@link InputException} if the data is invalid. */
+    /**
+     * Reads a file in any format of {@link CorpusReader}.
+     *
+     * @param path the file
+     * @param options how to read it
+     * @param separator separates the labels in a cell
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     * @throws InputException if the data is invalid
+     */
     public static MultiLabelCorpus read(Path path, CorpusOptions options, String separator) throws IOException {
-        return of(CorpusReader.forLabelCells(options).fileOrFolder(path), options.columns(), separator);
+        CorpusReader reader = CorpusReader.forLabelCells(options);
+        return of(reader.fileOrFolder(path), options.columns(), separator, reader.notices());
     }
 
-    /** Reads a stream to its end and closes it. Messages refer to it by {@code name}. */
+    /**
+     * Reads a stream to its end and closes it.
+     *
+     * @param file the contents of a file
+     * @param name its name, for messages
+     * @param options how to read it
+     * @param separator separates the labels in a cell
+     * @return the labelled data
+     * @throws IOException if the data cannot be read
+     * @throws InputException if the data is invalid
+     */
     public static MultiLabelCorpus read(InputStream file, String name, CorpusOptions options, String separator)
             throws IOException {
-        return of(CorpusReader.forLabelCells(options).file(name, file), options.columns(), separator);
+        CorpusReader reader = CorpusReader.forLabelCells(options);
+        return of(reader.file(name, file), options.columns(), separator, reader.notices());
     }
 
-    private static MultiLabelCorpus of(Corpus texts, CsvColumns columns, String separator) {
+    private static MultiLabelCorpus of(Corpus texts, CsvColumns columns, String separator, Notices notices) {
         if (separator.isEmpty()) {
             throw new IllegalArgumentException("the label separator is empty");
         }
         if (!texts.plain()) {
-            throw texts.invalid(
-                    "paragraphs of articles", "one text per row, which --article-column \"\" selects in this file");
+            throw new InputException(
+                    texts.file(),
+                    0,
+                    "paragraphs of articles",
+                    "one text per row, which --article-column \"\" selects in this file");
         }
         requireNames(texts);
         List<List<String>> written = texts.counted().stream()
                 .map(row -> List.copyOf(SeveralLabels.split(row.label(), separator)))
                 .toList();
         MultiLabelCorpus corpus = new MultiLabelCorpus(texts, columns, written);
-        corpus.checkCells();
+        corpus.checkCells(notices);
         MultiLabelCorpus spelled =
-                corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), texts.notices());
-        spelled.reportSimilarLabels();
-        return spelled;
+                corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), notices);
+        spelled.reportSimilarLabels(notices);
+        return new MultiLabelCorpus(texts.withNotices(notices), columns, spelled.labelSets);
     }
 
-    private void reportSimilarLabels() {
+    private void reportSimilarLabels(Notices notices) {
         SimilarLabels similar = new SimilarLabels(labelSets.stream().flatMap(List::stream));
         for (int i = 0; i < rows.size(); i++) {
             Example row = rows.get(i);
             for (String label : labelSets.get(i)) {
-                similar.warning(label).ifPresent(warning -> texts.notices().add(warning, place(row)));
+                similar.warning(label).ifPresent(warning -> notices.add(warning, place(row)));
             }
         }
     }
@@ -110,14 +141,14 @@ public final class MultiLabelCorpus {
     }
 
     /** Reports texts without a label, and labels that look like several with another separator. */
-    private void checkCells() {
+    private void checkCells(Notices notices) {
         Predicate<String> looksLikeSeveral = SeveralLabels.among(labels);
         Set<String> suspect = labels.stream().filter(looksLikeSeveral).collect(Collectors.toSet());
         boolean separatorOccurs = labelSets.stream().anyMatch(set -> set.size() > 1);
         for (int i = 0; i < rows.size(); i++) {
             Example row = rows.get(i);
             if (labelSets.get(i).isEmpty()) {
-                texts.notices().add("no label, read as a text to which none applies", place(row));
+                notices.add("no label, read as a text to which none applies", place(row));
             }
             if (Collections.disjoint(suspect, labelSets.get(i)) || SeveralLabels.isList(row.label())) {
                 continue;
@@ -129,11 +160,16 @@ public final class MultiLabelCorpus {
                         "labels with another separator, " + quote(row.label()),
                         "a list or the separator that --label-separator names");
             }
-            texts.notices().add("a label looks like several; see --label-separator", place(row));
+            notices.add("a label looks like several; see --label-separator", place(row));
         }
     }
 
-    /** Returns a copy with labels respelled to match {@code others} in case, spaces, hyphens and underscores. */
+    /**
+     * Respells labels that differ from others only in case, spaces, hyphens or underscores.
+     *
+     * @param others the spellings to use, such as the labels of a model
+     * @return a copy
+     */
     public MultiLabelCorpus spelledLike(Collection<String> others) {
         return spelled(new LabelSpellings(others), new Notices());
     }
@@ -154,7 +190,12 @@ public final class MultiLabelCorpus {
         return new MultiLabelCorpus(texts, columns, List.copyOf(spelled));
     }
 
-    /** Returns this corpus without the texts that have the given IDs. */
+    /**
+     * Removes texts.
+     *
+     * @param ids their IDs
+     * @return a copy without them
+     */
     public MultiLabelCorpus without(Set<String> ids) {
         List<List<String>> others = IntStream.range(0, rows.size())
                 .filter(i -> !ids.contains(rows.get(i).article().id()))
@@ -168,39 +209,56 @@ public final class MultiLabelCorpus {
     }
 
     /**
-     * Returns the texts with their file name, hashes and notices. The label of each row is its cell as written, or the
-     * list of the labels that apply if that is a dictionary.
+     * Returns the texts with their file name, hashes and warnings. The label of each row is its cell as written, or
+     * the list of the labels that apply if that is a dictionary.
+     *
+     * @return the texts
      */
     public Corpus texts() {
         return texts;
     }
 
-    /** Returns the columns that were requested. */
+    /** {@return the columns that were requested} */
     public CsvColumns columns() {
         return columns;
     }
 
-    /** Returns the number of texts that are trained on and scored. */
+    /** {@return the number of texts that are trained on and scored} */
     public int size() {
         return rows.size();
     }
 
-    /** Returns a text, in the order of {@link Corpus#counted()}. */
+    /**
+     * Returns a text.
+     *
+     * @param index its position in {@link Corpus#counted()}
+     * @return the text
+     */
     public String text(int index) {
         return rows.get(index).text();
     }
 
-    /** Returns a text as an article, which a classifier reads without converting HTML a second time. */
+    /**
+     * Returns a text as an article, which a classifier reads without converting HTML a second time.
+     *
+     * @param index its position in {@link Corpus#counted()}
+     * @return an article of one paragraph
+     */
     public Article article(int index) {
         return Article.of(rows.get(index).article().id(), List.of(text(index)));
     }
 
-    /** Returns the labels of a text, sorted. */
+    /**
+     * Returns the labels of a text.
+     *
+     * @param index its position in {@link Corpus#counted()}
+     * @return the labels, sorted
+     */
     public List<String> labels(int index) {
         return labelSets.get(index);
     }
 
-    /** Returns the distinct labels of all texts, sorted. */
+    /** {@return the distinct labels of all texts, sorted} */
     public List<String> labels() {
         return labels;
     }

@@ -1,6 +1,6 @@
 package org.parasift.train.corpus;
 
-import static org.parasift.train.corpus.InputException.quote;
+import static org.parasift.io.internal.data.MalformedDataException.quote;
 
 import java.util.Comparator;
 import java.util.HashMap;

@@ -7,13 +7,23 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.internal.metrics.ConfusionMatrix;
 
 /**
- * Counts the decisions of a policy on rows labelled {@code spam} or one other label: the rows dropped and marked for
- * review, the spam rows among each, and the totals of {@code spam} and other rows ({@code rest}).
+ * Counts the decisions of a policy on rows labelled {@code spam} or one other label.
+ *
+ * @param dropped the number of dropped rows
+ * @param droppedSpam the spam rows among them
+ * @param reviewed the number of rows marked for review
+ * @param reviewedSpam the spam rows among them
+ * @param spam the number of all spam rows
+ * @param rest the number of all other rows
  */
 public record Decisions(long dropped, long droppedSpam, long reviewed, long reviewedSpam, long spam, long rest) {
     /**
-     * Counts the {@linkplain Prediction#decision decisions} that follow from predictions. The result is empty unless
-     * the labels, given in the order of the probabilities, are the policy's drop label and one other.
+     * Counts the {@linkplain Prediction#decision decisions} that follow from predictions.
+     *
+     * @param labels the order of the probabilities
+     * @param predictions one prediction per row
+     * @param policy the thresholds
+     * @return the counts, or empty unless the labels are the policy's drop label and one other
      */
     public static Optional<Decisions> of(List<String> labels, List<Prediction> predictions, DecisionPolicy policy) {
         if (labels.size() != 2 || !labels.contains(policy.dropLabel())) {
@@ -36,7 +46,12 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
                 kept[0] + reviewed[0] + dropped[0]));
     }
 
-    /** Returns the number of rows with a decision. */
+    /**
+     * Counts the rows with a decision.
+     *
+     * @param decision the decision
+     * @return the number of rows of both labels
+     */
     public long rows(Decision decision) {
         return switch (decision) {
             case KEEP -> spam + rest - reviewed - dropped;
@@ -45,7 +60,12 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
         };
     }
 
-    /** Returns the number of spam rows with a decision. */
+    /**
+     * Counts the spam rows with a decision.
+     *
+     * @param decision the decision
+     * @return the number of spam rows
+     */
     public long spam(Decision decision) {
         return switch (decision) {
             case KEEP -> spam - reviewedSpam - droppedSpam;
@@ -54,27 +74,27 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
         };
     }
 
-    /** Returns the on-topic recall: the fraction of non-spam rows that are not dropped, or 1 if there are none. */
+    /** {@return the on-topic recall: the fraction of non-spam rows that are not dropped, or 1 if there are none} */
     public double kept() {
         return rest == 0 ? 1 : 1 - (double) (dropped - droppedSpam) / rest;
     }
 
-    /** Returns the fraction of spam that is dropped. */
+    /** {@return the fraction of spam that is dropped} */
     public double recall() {
         return ConfusionMatrix.ratio(droppedSpam, spam);
     }
 
-    /** Returns the fraction of dropped rows that are spam, or 1 if nothing is dropped. */
+    /** {@return the fraction of dropped rows that are spam, or 1 if nothing is dropped} */
     public double precision() {
         return dropped == 0 ? 1 : (double) droppedSpam / dropped;
     }
 
-    /** Returns the harmonic mean of spam precision and recall. */
+    /** {@return the harmonic mean of spam precision and recall} */
     public double f1() {
         return ConfusionMatrix.ratio(2 * droppedSpam, dropped + spam);
     }
 
-    /** Returns the fraction of rows marked for review. */
+    /** {@return the fraction of rows marked for review} */
     public double reviewedShare() {
         return ConfusionMatrix.ratio(reviewed, spam + rest);
     }

@@ -1,7 +1,5 @@
 package org.parasift.train.eval;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +19,13 @@ import org.parasift.train.internal.text.LabelTable;
  * @param perLabel the counts of each label that is actual or predicted for some text
  */
 public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Counts> perLabel) {
+    /**
+     * Copies the counts.
+     *
+     * @param texts the number of texts
+     * @param exactMatches the number of exact matches
+     * @param perLabel the counts of each label
+     */
     public MultiLabelScores {
         perLabel = Collections.unmodifiableSortedMap(new TreeMap<>(perLabel));
     }
@@ -35,14 +40,17 @@ public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Co
     public record Counts(long actual, long predicted, long correct) {
         private static final Counts ZERO = new Counts(0, 0, 0);
 
+        /** {@return the fraction of the predictions that are correct} */
         public double precision() {
             return ratio(correct, predicted);
         }
 
+        /** {@return the fraction of the actual labels that are predicted} */
         public double recall() {
             return ratio(correct, actual);
         }
 
+        /** {@return the harmonic mean of precision and recall} */
         public double f1() {
             return ratio(2 * correct, actual + predicted);
         }
@@ -50,17 +58,15 @@ public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Co
         private Counts plus(Counts other) {
             return new Counts(actual + other.actual, predicted + other.predicted, correct + other.correct);
         }
-
-        private ObjectNode writeTo(ObjectNode json) {
-            return json.put("precision", precision())
-                    .put("recall", recall())
-                    .put("f1", f1())
-                    .put("support", actual)
-                    .put("predicted", predicted);
-        }
     }
 
-    /** Scores a classifier on labelled texts. Labels that it does not know count as missed. */
+    /**
+     * Scores a classifier on labelled texts. Labels that it does not know count as missed.
+     *
+     * @param classifier the classifier
+     * @param data the test data
+     * @return the scores
+     */
     public static MultiLabelScores of(MultiLabelClassifier classifier, MultiLabelCorpus data) {
         MultiLabelCorpus corpus = data.spelledLike(classifier.labels());
         List<List<String>> actual =
@@ -72,7 +78,14 @@ public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Co
         return of(actual, predicted);
     }
 
-    /** Compares the distinct actual and predicted labels of each text. */
+    /**
+     * Compares the distinct actual and predicted labels of each text.
+     *
+     * @param actual the actual labels of each text
+     * @param predicted the predicted labels of each text
+     * @return the scores
+     * @throws IllegalArgumentException if the lists differ in length
+     */
     public static MultiLabelScores of(List<List<String>> actual, List<List<String>> predicted) {
         if (actual.size() != predicted.size()) {
             throw new IllegalArgumentException(actual.size() + " texts but " + predicted.size() + " predictions");
@@ -90,37 +103,24 @@ public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Co
         return new MultiLabelScores(actual.size(), exactMatches, perLabel);
     }
 
-    /** Returns the counts of all labels together, which give the micro-averaged metrics. */
+    /** {@return the counts of all labels together, which give the micro-averaged metrics} */
     public Counts micro() {
         return perLabel.values().stream().reduce(Counts.ZERO, Counts::plus);
     }
 
-    /** Returns the F1 of all decisions together, in which frequent labels count most. */
+    /** {@return the F1 of all decisions together, in which frequent labels count most} */
     public double microF1() {
         return micro().f1();
     }
 
-    /** Returns the mean F1 of the labels, in which rare labels count as much as frequent ones. */
+    /** {@return the mean F1 of the labels, in which rare labels count as much as frequent ones} */
     public double macroF1() {
         return mean(Counts::f1);
     }
 
-    /** Returns the fraction of texts whose predicted labels are exactly their actual ones. */
+    /** {@return the fraction of texts whose predicted labels are exactly their actual ones} */
     public double subsetAccuracy() {
         return ratio(exactMatches, texts);
-    }
-
-    /** Returns all metrics as JSON. */
-    public ObjectNode toJson() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("texts", texts)
-                .put("microF1", microF1())
-                .put("macroF1", macroF1())
-                .put("subsetAccuracy", subsetAccuracy());
-        micro().writeTo(json.putObject("micro"));
-        ObjectNode labels = json.putObject("perLabel");
-        perLabel.forEach((label, counts) -> counts.writeTo(labels.putObject(label)));
-        return json;
     }
 
     /** Returns a table with the precision, recall, F1 and support of each label, the subset accuracy and the averages. */

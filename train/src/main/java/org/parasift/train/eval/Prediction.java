@@ -2,9 +2,13 @@ package org.parasift.train.eval;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Example;
 
 /**
@@ -19,18 +23,85 @@ import org.parasift.train.corpus.Example;
  */
 public record Prediction(
         Example example, String label, List<Double> probabilities, Decision mildest, Decision harshest) {
+    /**
+     * Copies the probabilities.
+     *
+     * @param example the row
+     * @param label the predicted label
+     * @param probabilities the probability of each label
+     * @param mildest the mildest decision that the rules allow
+     * @param harshest the harshest decision that the rules allow
+     */
     public Prediction {
         Objects.requireNonNull(label, "label");
         probabilities = List.copyOf(probabilities);
     }
 
-    /** Creates a prediction whose decision depends only on the thresholds. */
+    /**
+     * Creates a prediction whose decision depends only on the thresholds.
+     *
+     * @param example the row
+     * @param label the predicted label
+     * @param probabilities the probability of each label
+     */
     public Prediction(Example example, String label, List<Double> probabilities) {
         this(example, label, probabilities, Decision.KEEP, Decision.DROP);
     }
 
+    /**
+     * Classifies labelled rows. Consecutive rows of an article are classified together.
+     *
+     * @param classifier the classifier
+     * @param labels the order of the probabilities; a label that the classifier lacks gets 0
+     * @param rows the rows
+     * @return one prediction per row, in order
+     */
+    public static List<Prediction> of(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
+        int[] starts = IntStream.range(0, rows.size())
+                .filter(i ->
+                        i == 0 || !rows.get(i).article().equals(rows.get(i - 1).article()))
+                .toArray();
+        return IntStream.range(0, starts.length)
+                .parallel()
+                .mapToObj(a -> rows.subList(starts[a], a + 1 < starts.length ? starts[a + 1] : rows.size()))
+                .map(article -> ofArticle(classifier, labels, article))
+                .<Prediction>mapMulti(List::forEach)
+                .toList();
+    }
+
+    private static List<Prediction> ofArticle(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
+        Example first = rows.get(0);
+        List<Verdict> verdicts = first.configure(classifier).classify(first.article());
+        DecisionPolicy policy = classifier.model().policy();
+        return rows.stream()
+                .map(row -> ofVerdict(row, verdicts.get(row.paragraph()), labels, policy))
+                .toList();
+    }
+
+    /**
+     * Predicts the label that a rule gives each row, with a probability of 1.
+     *
+     * @param labels the order of the probabilities
+     * @param rows the rows
+     * @param rule returns one of the labels
+     * @return one prediction per row, in order
+     */
+    public static List<Prediction> ofRule(List<String> labels, List<Example> rows, Function<Example, String> rule) {
+        List<List<Double>> certain = labels.stream()
+                .map(label -> List.copyOf(labels.stream()
+                        .map(each -> each.equals(label) ? 1.0 : 0.0)
+                        .toList()))
+                .toList();
+        return rows.stream()
+                .map(row -> {
+                    String label = rule.apply(row);
+                    return new Prediction(row, label, certain.get(labels.indexOf(label)));
+                })
+                .toList();
+    }
+
     /** Converts a verdict that was made with the given thresholds. A label that the verdict lacks gets probability 0. */
-    static Prediction of(Example example, Verdict verdict, List<String> labels, DecisionPolicy policy) {
+    private static Prediction ofVerdict(Example example, Verdict verdict, List<String> labels, DecisionPolicy policy) {
         Decision actual = verdict.decision();
         int override = actual.compareTo(policy.decide(verdict.probability(policy.dropLabel())));
         boolean fixed = verdict.basis().isUnreadable();
@@ -42,28 +113,33 @@ public record Prediction(
                 fixed || override < 0 ? actual : Decision.DROP);
     }
 
-    public static List<Example> examples(List<Prediction> predictions) {
-        return predictions.stream().map(Prediction::example).toList();
-    }
-
-    /** Returns whether the predicted label differs from the actual one. */
+    /** {@return whether the predicted label differs from the actual one} */
     public boolean isWrong() {
         return !label.equals(example.label());
     }
 
-    /** Returns false if a rule protects the row from being dropped; see {@link Evaluation#forAnyThreshold}. */
+    /** {@return whether the row can be dropped, which is false if a decision rule protects it} */
     public boolean droppable() {
         return harshest == Decision.DROP;
     }
 
-    /** Returns a copy with another output, such as a calibrated one, under the same rules. */
+    /**
+     * Returns a copy with another output, such as a calibrated one, under the same rules.
+     *
+     * @param otherLabel the predicted label
+     * @param otherProbabilities the probability of each label
+     * @return the copy
+     */
     public Prediction with(String otherLabel, List<Double> otherProbabilities) {
         return new Prediction(example, otherLabel, otherProbabilities, mildest, harshest);
     }
 
     /**
-     * Applies thresholds and rules. With the classifier's own thresholds, the result is exactly what cleaning does. The
-     * labels must be in the order of the probabilities.
+     * Applies thresholds and rules. With the classifier's own thresholds, the result is exactly what cleaning does.
+     *
+     * @param labels the order of the probabilities
+     * @param policy the thresholds
+     * @return the decision
      */
     public Decision decision(List<String> labels, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());
@@ -72,8 +148,11 @@ public record Prediction(
     }
 
     /**
-     * Returns a copy with the label that the {@link #decision} implies, or this prediction unless the labels, given in
-     * the order of the probabilities, are the policy's drop label and one other.
+     * Replaces the predicted label with the one that the {@link #decision} implies.
+     *
+     * @param labels the order of the probabilities
+     * @param policy the thresholds
+     * @return a copy, or this prediction unless the labels are the policy's drop label and one other
      */
     public Prediction decided(List<String> labels, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());
@@ -81,5 +160,12 @@ public record Prediction(
             return this;
         }
         return with(labels.get(decision(labels, policy) == Decision.DROP ? drop : 1 - drop), probabilities);
+    }
+
+    /** Returns both labels and the start of the text, such as {@code predicted spam, actual on-topic: 'Read more'}. */
+    @Override
+    public String toString() {
+        return "predicted " + label + ", actual " + example.label() + ": "
+                + MalformedDataException.quote(example.text());
     }
 }

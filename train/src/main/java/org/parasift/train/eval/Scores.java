@@ -46,46 +46,89 @@ public record Scores(
         double kept,
         double recallAtKept,
         SortedMap<String, Interval> intervals) {
-    /** The metrics and row count of one label. */
+    /**
+     * The metrics of one label.
+     *
+     * @param precision the fraction of its predictions that are correct
+     * @param recall the fraction of its rows that are found
+     * @param f1 the harmonic mean of the two
+     * @param support the number of rows that have the label
+     */
     public record PerLabel(double precision, double recall, double f1, long support) {}
 
-    /** The recall and row count of one kind. */
+    /**
+     * The metrics of one kind of row.
+     *
+     * @param recall the fraction of its rows that get the right label
+     * @param support the number of its rows
+     */
     public record PerKind(double recall, long support) {}
 
-    /** A 95% confidence interval. */
+    /**
+     * A 95% confidence interval.
+     *
+     * @param low the lower bound
+     * @param high the upper bound
+     */
     public record Interval(double low, double high) {
         /** The interval from 0 to 1, used when there is too little data. */
         public static final Interval UNKNOWN = new Interval(0, 1);
 
-        /** Returns whether there was enough data to estimate this interval. */
+        /** {@return whether there was enough data to estimate this interval} */
         public boolean isKnown() {
             return !equals(UNKNOWN);
         }
     }
 
-    /** Returns the metrics of a label, which are all 0 for an unknown one. */
+    /**
+     * Returns the metrics of a label.
+     *
+     * @param label the label
+     * @return the metrics, which are all 0 for an unknown label
+     */
     public PerLabel label(String label) {
         return perLabel.getOrDefault(label, new PerLabel(0, 0, 0, 0));
     }
 
-    /** Returns the number of rows with an actual and a predicted label. */
-    public long count(String truth, String given) {
-        return confusion.getOrDefault(truth, new TreeMap<>()).getOrDefault(given, 0L);
+    /**
+     * Returns a cell of the confusion matrix.
+     *
+     * @param actual the actual label
+     * @param predicted the predicted label
+     * @return the number of such rows
+     */
+    public long count(String actual, String predicted) {
+        return confusion.getOrDefault(actual, new TreeMap<>()).getOrDefault(predicted, 0L);
     }
 
     /**
-     * Computes all metrics and intervals, using {@code seed} for the bootstrap.
+     * Computes all metrics and intervals.
      *
      * @param labels all labels, sorted, in the order of the probabilities
+     * @param predictions one prediction per row
+     * @param seed the random seed of the bootstrap
+     * @return the scores
      * @throws IllegalArgumentException if a row has an unknown label
      */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed) {
         return of(labels, predictions, seed, Intervals.ALL);
     }
 
-    /** Computes all metrics, but only the selected intervals. */
+    /**
+     * Computes all metrics, but only the selected intervals.
+     *
+     * @param labels all labels, sorted, in the order of the probabilities
+     * @param predictions one prediction per row
+     * @param seed the random seed of the bootstrap
+     * @param intervals the metrics that get confidence intervals
+     * @return the scores
+     */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed, Intervals intervals) {
-        PredictionTable rows = new PredictionTable(labels, predictions);
+        List<PredictionTable.Row> given = predictions.stream()
+                .map(row -> new PredictionTable.Row(row.example(), row.label(), row.probabilities(), row.droppable()))
+                .toList();
+        PredictionTable rows =
+                new PredictionTable(labels, given, row -> row.article().id());
         WeightedMetrics figures = new WeightedMetrics(rows);
         double[] once = figures.once();
         ConfusionMatrix confusion = figures.confusion(once);
@@ -114,25 +157,6 @@ public record Scores(
                         ? 0
                         : figures.keeping(WeightedMetrics.KEEP, once, confusion).recall(),
                 ranges);
-    }
-
-    /**
-     * Returns the values whose mean is the {@linkplain #averagePrecision() average precision}, by label.
-     *
-     * @param labels all labels, sorted, in the order of the probabilities
-     */
-    public static SortedMap<String, Double> averagePrecisions(List<String> labels, List<Prediction> predictions) {
-        PredictionTable rows = new PredictionTable(labels, predictions);
-        WeightedMetrics figures = new WeightedMetrics(rows);
-        double[] once = figures.once();
-        ConfusionMatrix confusion = figures.confusion(once);
-        SortedMap<String, Double> byLabel = new TreeMap<>();
-        for (int l = 0; l < labels.size(); l++) {
-            if (confusion.support(l) > 0 && (rows.spam < 0 || l == rows.spam)) {
-                byLabel.put(labels.get(l), figures.averagePrecision(l, once, confusion));
-            }
-        }
-        return byLabel;
     }
 
     /** Returns a table with the precision, recall, F1 and support of each label, the accuracy and the macro average. */

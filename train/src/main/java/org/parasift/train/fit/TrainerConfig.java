@@ -25,9 +25,6 @@ import org.tribuo.Dataset;
 import org.tribuo.Model;
 import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
-import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
-import org.tribuo.classification.liblinear.LinearClassificationType;
-import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
 import org.tribuo.provenance.TrainerProvenance;
 
 /**
@@ -240,13 +237,5 @@ public final class TrainerConfig {
     @Override
     public String toString() {
         return prototype.getClass().getSimpleName() + "(" + name + ")";
-    }
-
-    /** Describes Tribuo's LibLinear logistic regression. The cost is the inverse regularization strength. */
-    public static TrainerConfig logisticRegression(int cost) {
-        return of(
-                "cost=" + cost,
-                () -> new LibLinearClassificationTrainer(
-                        new LinearClassificationType(LinearType.L2R_LR), cost, 100, 1e-3));
     }
 }

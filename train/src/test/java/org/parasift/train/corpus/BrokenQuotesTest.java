@@ -3,6 +3,7 @@ package org.parasift.train.corpus;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +24,10 @@ class BrokenQuotesTest {
         for (String lineEnd : List.of("\n", "\r\n", "\r")) {
             byte[] table = ("label,text␊" + rows).replace("␊", lineEnd).getBytes(UTF_8);
             for (boolean lenient : List.of(false, true)) {
-                assertThatThrownBy(() -> CorpusReader.read(table, "t.csv", CsvColumns.USUAL, lenient))
+                assertThatThrownBy(() -> CorpusReader.read(
+                                new ByteArrayInputStream(table),
+                                "t.csv",
+                                CorpusOptions.of(CsvColumns.USUAL).withLenient(lenient)))
                         .hasMessageStartingWith("t.csv:" + line + ": ")
                         .hasMessageContaining("quote");
             }

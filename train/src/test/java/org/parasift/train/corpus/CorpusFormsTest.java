@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
+import org.parasift.train.internal.data.CorpusChecks;
 
 /** The same rows in other forms: JSON, packed, in other character sets. */
 class CorpusFormsTest {
@@ -91,7 +92,7 @@ class CorpusFormsTest {
                 {"text":"two","label":["b"]}
                 {"text":"three","label":"a"}
                 """;
-        assertThatThrownBy(() -> corpus(folder, several).trainable())
+        assertThatThrownBy(() -> CorpusChecks.trainable(corpus(folder, several)))
                 .hasMessageContaining(":1: several labels for one text, ");
     }
 }

@@ -17,8 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.parasift.train.internal.wording.JavaWording;
 import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.text.Article;
+import org.parasift.train.internal.data.CorpusChecks;
 
 public class CorpusReaderTest {
     public static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
@@ -63,7 +65,7 @@ public class CorpusReaderTest {
                 Files.write(Files.createDirectories(classes.resolve("sport")).resolve("c.txt.gz"), cutGzip);
         Files.writeString(Files.createDirectories(classes.resolve("world")).resolve("d.txt"), "Talks resume.");
         Map.of(parquet, parquet, gzip, gzip, classes, text)
-                .forEach((input, damaged) -> assertThatThrownBy(() -> CorpusReader.read(input, CsvColumns.USUAL, false))
+                .forEach((input, damaged) -> assertThatThrownBy(() -> CorpusReader.readCsv(input, CsvColumns.USUAL))
                         .hasMessageStartingWith(damaged + ": ")
                         .hasMessageContaining("truncated"));
     }
@@ -121,12 +123,12 @@ public class CorpusReaderTest {
                 Arguments.of(
                         "unknown columns",
                         "sort,words\na,b\n",
-                        ":1: no column 'text' (expected it among the columns sort, words; see --text-column); for a table"
-                                + " without a header, give column numbers: --text-column 2 --label-column 1"),
+                        ":1: no column 'text' (expected it among the columns sort, words; see CsvColumns.withText); for a table"
+                                + " without a header, give column numbers: CsvColumns.USUAL.withText(\"2\").withLabel(\"1\")"),
                 Arguments.of(
                         "column twice",
                         "label,text,text\na,b,c\n",
-                        ":1: column 'text' twice (expected one; see --text-column)"),
+                        ":1: column 'text' twice (expected one; see CsvColumns.withText)"),
                 Arguments.of(
                         "unclosed quote",
                         "label,text\na,one\nb,\"two\nc,three\n",
@@ -144,29 +146,29 @@ public class CorpusReaderTest {
                 Arguments.of(
                         "nothing to learn from",
                         "label,text\na, \n,two\n",
-                        ": no row with text and label (expected at least one; see --text-column and --label-column)"),
+                        ": no row with text and label (expected at least one; see CsvColumns.withText and CsvColumns.withLabel)"),
                 Arguments.of(
                         "sure",
                         "label,text,sure\na,one,perhaps\n",
-                        ":2: sure 'perhaps' (expected yes, mixed, no or nothing; see --sure-column)"),
+                        ":2: sure 'perhaps' (expected yes, mixed, no or nothing; see CsvColumns.withSure)"),
                 Arguments.of(
                         "paragraph is no number",
                         "article,paragraph,label,text\nx,first,a,one\n",
-                        ":2: paragraph 'first' (expected its number, counted from 0; see --paragraph-column)"),
+                        ":2: paragraph 'first' (expected its number, counted from 0; see CsvColumns.withParagraph)"),
                 Arguments.of(
                         "negative paragraph",
                         "article,paragraph,label,text\nx,-1,a,one\n",
-                        ":2: paragraph '-1' (expected its number, counted from 0; see --paragraph-column)"),
+                        ":2: paragraph '-1' (expected its number, counted from 0; see CsvColumns.withParagraph)"),
                 Arguments.of(
                         "duplicate paragraph",
                         "article,paragraph,label,text\nx,0,a,one\ny,0,a,two\nx,0,b,three\n",
                         ":4: paragraph 0 of article 'x' a second time (expected each paragraph once; first in line 2;"
-                                + " see --paragraph-column)"),
+                                + " see CsvColumns.withParagraph)"),
                 Arguments.of(
                         "gap in numbering",
                         "article,paragraph,label,text\nx,0,a,one\nx,2,a,two\n",
                         ":3: paragraph 2 of article 'x' (expected paragraph 1 before it: numbers from 0 without gaps;"
-                                + " see --paragraph-column)"));
+                                + " see CsvColumns.withParagraph)"));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -243,7 +245,7 @@ public class CorpusReaderTest {
     @Test
     void missingFileIsTold() {
         Path file = folder.resolve("none.csv");
-        assertThatThrownBy(() -> CorpusReader.read(file, CsvColumns.USUAL, false))
+        assertThatThrownBy(() -> CorpusReader.readCsv(file, CsvColumns.USUAL))
                 .isInstanceOf(InputException.class)
                 .hasMessage(file + ": no such file (expected a file that exists)");
     }
@@ -251,10 +253,10 @@ public class CorpusReaderTest {
     @Test
     void oneLabelOnlyCannotBeTrained() throws IOException {
         Corpus corpus = csv("label,text\na,one\na,two\n");
-        assertThatThrownBy(corpus::trainable)
+        assertThatThrownBy(() -> CorpusChecks.trainable(corpus))
                 .isInstanceOf(InputException.class)
                 .hasMessageEndingWith(
-                        ": only one label, 'a' (expected rows of two or more labels; see --label-column)");
+                        ": only one label, 'a' (expected rows of two or more labels; see CsvColumns.withLabel)");
     }
 
     @Test
@@ -301,10 +303,11 @@ public class CorpusReaderTest {
     void malformedUtf8IsToldWithItsOffsetOrReplacedAndCounted() throws IOException {
         Path file = folder.resolve("bad.csv");
         Files.write(file, "label,text\na,caf\u0081\nb,ok\n".getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(() -> CorpusReader.read(file, CsvColumns.USUAL, false))
+        assertThatThrownBy(() -> CorpusReader.readCsv(file, CsvColumns.USUAL))
                 .isInstanceOf(InputException.class)
-                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; " + TextDecoder.ADVICE + ")");
-        Corpus corpus = CorpusReader.read(file, CsvColumns.USUAL, true);
+                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; " + JavaWording.of(TextDecoder.ADVICE) + ")");
+        Corpus corpus =
+                CorpusReader.read(file, CorpusOptions.of(CsvColumns.USUAL).withLenient(true));
         assertThat(corpus.replaced()).isEqualTo(1);
         assertThat(corpus.examples().get(0).text()).isEqualTo("caf\uFFFD");
     }
@@ -350,9 +353,10 @@ public class CorpusReaderTest {
     @Test
     void whatCannotBeReadIsLeftOutOnlyIfTheUserSaysSo() throws IOException {
         Path file = write("label,text\na,one\na,two,three,four\nb,five\n");
-        assertThatThrownBy(() -> CorpusReader.read(file, CsvColumns.USUAL, false))
+        assertThatThrownBy(() -> CorpusReader.readCsv(file, CsvColumns.USUAL))
                 .hasMessage(file + ":3: 4 columns (expected 2, as in the header)");
-        Corpus lenient = CorpusReader.read(file, CsvColumns.USUAL, true);
+        Corpus lenient =
+                CorpusReader.read(file, CorpusOptions.of(CsvColumns.USUAL).withLenient(true));
         assertThat(texts(lenient.examples())).containsExactly("one", "five");
         assertThat(lenient.notices().skipped()).containsExactly(Map.entry("a record that cannot be read", 1L));
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Labels that are written as a dictionary of scores. */
 class LabelScoresTest {
-    private static final CorpusOptions USUAL = CorpusOptions.of(CsvColumns.USUAL, false);
+    private static final CorpusOptions USUAL = CorpusOptions.of(CsvColumns.USUAL);
 
     @ParameterizedTest
     @CsvSource(delimiterString = "==>", quoteCharacter = '`', textBlock = """
@@ -132,7 +132,7 @@ class LabelScoresTest {
         assertThatThrownBy(() -> CorpusReader.read(csv("a", cell), "t.csv", USUAL))
                 .isInstanceOf(InputException.class)
                 .hasMessage("t.csv:3: a dictionary of scores with several labels for one text, '" + cell
-                        + "' (expected one label; to allow several, train with --multi-label)");
+                        + "' (expected one label; to allow several, train with Training.ofMultiLabel)");
     }
 
     @Test
@@ -179,7 +179,8 @@ class LabelScoresTest {
                 + "' (expected a score from 0 to 1, true or false for each label)";
         assertThatThrownBy(() -> CorpusReader.read(csv(cell), "t.csv", USUAL)).hasMessage(message);
         assertThatThrownBy(() -> multi(csv(cell))).hasMessage(message);
-        Corpus lenient = CorpusReader.read(csv(cell, "a"), "t.csv", CorpusOptions.of(CsvColumns.USUAL, true));
+        Corpus lenient = CorpusReader.read(
+                csv(cell, "a"), "t.csv", CorpusOptions.of(CsvColumns.USUAL).withLenient(true));
         assertThat(lenient.notices().skipped()).containsEntry("a record that cannot be read", 1L);
     }
 

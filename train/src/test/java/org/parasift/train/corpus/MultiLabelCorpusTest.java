@@ -18,7 +18,7 @@ class MultiLabelCorpusTest {
         return MultiLabelCorpus.read(
                 new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)),
                 name,
-                CorpusOptions.of(CsvColumns.USUAL, false),
+                CorpusOptions.of(CsvColumns.USUAL),
                 separator);
     }
 
@@ -98,7 +98,7 @@ class MultiLabelCorpusTest {
         String table = "text,label\none,a\ntwo,a|b\nthree,b\n";
         assertThatThrownBy(() -> read("t.csv", table, ";"))
                 .isInstanceOf(InputException.class)
-                .hasMessageContainingAll("t.csv:3", "'a|b'", "--label-separator");
+                .hasMessageContainingAll("t.csv:3", "'a|b'", "given to MultiLabelCorpus.read");
         assertThat(read("t.csv", table, "|").labels()).containsExactly("a", "b");
     }
 
@@ -117,6 +117,6 @@ class MultiLabelCorpusTest {
     void paragraphsOfArticlesAreRefused() {
         assertThatThrownBy(() -> read("t.csv", "article,paragraph,text,label\nx,0,one,a;b\nx,1,two,a\n", ";"))
                 .isInstanceOf(InputException.class)
-                .hasMessageContaining("--article-column");
+                .hasMessageContaining("CsvColumns.withArticle");
     }
 }

@@ -3,6 +3,7 @@ package org.parasift.train.corpus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.train.internal.data.CorpusChecks;
 
 /** Labelled data as fastText, Label Studio and scikit-learn store it. */
 class OtherToolsTest {
@@ -50,8 +52,8 @@ class OtherToolsTest {
     void severalLabelsAreRejectedForTrainingAndScoring() throws IOException {
         Corpus corpus = read("__label__a One\r\n\r\n__label__b __label__c Two\n", CsvColumns.USUAL);
         String message = "data:3: several labels for one text, '[\"b\", \"c\"]'";
-        assertThatThrownBy(corpus::trainable).hasMessageStartingWith(message);
-        assertThatThrownBy(() -> corpus.requireLabels(List.of("a", "b"), "the model", ""))
+        assertThatThrownBy(() -> CorpusChecks.trainable(corpus)).hasMessageStartingWith(message);
+        assertThatThrownBy(() -> CorpusChecks.requireLabels(corpus, List.of("a", "b"), "the model", ""))
                 .hasMessageStartingWith(message);
     }
 
@@ -107,7 +109,7 @@ class OtherToolsTest {
                 "{'result': [" + choice("tone", "calm")
                         + ", {'from_name': 'topic', 'type': 'taxonomy', 'value': {'taxonomy': [['world', 'asia']]}}]}");
         assertThatThrownBy(() -> tasks(CsvColumns.USUAL, task))
-                .hasMessageContainingAll("tone, topic", "--label-column");
+                .hasMessageContainingAll("tone, topic", "CsvColumns.withLabel");
         assertThat(rows(tasks(CsvColumns.USUAL.withLabel("topic"), task))).containsExactly("world > asia: One");
     }
 
@@ -117,7 +119,7 @@ class OtherToolsTest {
         assertThatThrownBy(() -> tasks(CsvColumns.USUAL, task("One", span)))
                 .hasMessageContaining("only span annotations");
         Corpus several = tasks(CsvColumns.USUAL, task("One", "{'result': [" + choice("topic", "a', 'b") + "]}"));
-        assertThatThrownBy(several::trainable).hasMessageStartingWith("data:2: several labels");
+        assertThatThrownBy(() -> CorpusChecks.trainable(several)).hasMessageStartingWith("data:2: several labels");
     }
 
     @Test
@@ -174,7 +176,8 @@ class OtherToolsTest {
     }
 
     private static Corpus read(String content, CsvColumns columns) throws IOException {
-        return CorpusReader.read(content.getBytes(StandardCharsets.UTF_8), "data", columns, false);
+        return CorpusReader.read(
+                new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)), "data", CorpusOptions.of(columns));
     }
 
     private Path write(String name, String content) throws IOException {

@@ -26,7 +26,7 @@ class RegionsTest {
                 .collect(Collectors.joining("", "label,text\n", ""));
 
         Corpus corpus = CorpusReader.read(
-                new ByteArrayInputStream(table.getBytes(UTF_8)), "t.csv", CorpusOptions.of(CsvColumns.USUAL, false));
+                new ByteArrayInputStream(table.getBytes(UTF_8)), "t.csv", CorpusOptions.of(CsvColumns.USUAL));
 
         assertThat(corpus.counted()).map(Example::label).containsExactly(read.split(" "));
     }

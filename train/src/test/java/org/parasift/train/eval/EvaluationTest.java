@@ -15,13 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.internal.metrics.Baselines;
+import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.metrics.Binomial;
 
 class EvaluationTest {
@@ -166,7 +168,7 @@ class EvaluationTest {
     void theNamesInTheJsonAreAContract() throws IOException {
         Corpus seeds = CorpusReader.readSeeds(SEEDS);
         List<Prediction> predictions = guesses("two-line rule", seeds);
-        ObjectNode json = Evaluation.of(LABELS, seeds, predictions).toJson();
+        ObjectNode json = ScoresJson.of(Evaluation.of(LABELS, seeds, predictions));
         List<String> names = List.of(
                 "labels",
                 "accuracy",
@@ -189,7 +191,7 @@ class EvaluationTest {
         assertThat(json.get("articles").asInt()).isEqualTo(5);
         assertThat(json.get("paragraphs").asInt()).isEqualTo(99);
         assertThat(json.get("scored").asInt()).isEqualTo(99);
-        assertThat(Evaluation.text(json)).endsWith("}\n").doesNotContain("\r");
+        assertThat(JsonWriter.indented(json)).endsWith("}\n").doesNotContain("\r");
     }
 
     @Test
@@ -226,7 +228,7 @@ class EvaluationTest {
     }
 
     private static List<Prediction> guesses(String name, Corpus corpus) {
-        return Baselines.predictions(corpus.labels(), corpus.counted()).getOrDefault(name, List.of());
+        return Predictions.ofBaselines(corpus.labels(), corpus.counted()).getOrDefault(name, List.of());
     }
 
     private static double f1(Scores scores) {

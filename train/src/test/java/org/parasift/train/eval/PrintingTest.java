@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -46,6 +47,24 @@ class PrintingTest {
                 subset accuracy                     0.500        2
                 micro average        1.000   0.667  0.800        3
                 macro average        0.500   0.500  0.500        3""");
+    }
+
+    @Test
+    void anEvaluationAddsItsBaselinesAndListsItsErrors() {
+        Evaluation evaluation = Evaluation.of(LABELS, CORPUS, PREDICTIONS);
+        assertThat(evaluation)
+                .hasToString(evaluation.scores() + "\n\nbaseline, most frequent label: accuracy 0.750, macro F1 0.429");
+        assertThat(evaluation.errors()).hasToString("[predicted business, actual sport: 'The club was sold']");
+    }
+
+    @Test
+    void anEvaluationSaysWhatTheModelWasTrainedOn() {
+        assertThat(Evaluation.of(LABELS, CORPUS, PREDICTIONS.subList(1, 4), List.of("1"), DecisionPolicy.STANDARD)
+                        .toString())
+                .endsWith("excluded: 1 of 4 articles or texts, which the model was trained on");
+        assertThat(Evaluation.of(LABELS, CORPUS, PREDICTIONS, List.of("1", "2", "3", "4"), DecisionPolicy.STANDARD)
+                        .toString())
+                .endsWith("the scores are optimistically biased");
     }
 
     @Test

@@ -23,7 +23,6 @@ import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.fit.ExtractedRows;
 import org.parasift.train.internal.fit.Fitter;
@@ -69,7 +68,7 @@ class TrainerConfigTest {
         byte[] bytes = bytes(Fitter.fit(rows, recipe, trainer, 1));
         assertThat(bytes(Fitter.fit(rows, recipe, trainer, 1))).isEqualTo(bytes);
         Model model = ModelFile.read(new ByteArrayInputStream(bytes));
-        assertThat(Evaluation.predictions(ParagraphClassifier.of(model), model.labels(), rows))
+        assertThat(Prediction.of(ParagraphClassifier.of(model), model.labels(), rows))
                 .filteredOn(Prediction::isWrong)
                 .hasSizeLessThan(rows.size() / 10);
     }

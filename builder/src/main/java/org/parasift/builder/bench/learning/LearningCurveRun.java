@@ -21,9 +21,9 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.fit.Fitter;
 
@@ -44,7 +44,7 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
     /** Runs the experiment. */
     public ScoreReport run(Consumer<String> progress) {
         ParagraphClassifier builtIn = ParagraphClassifier.builtIn();
-        Corpus unseen = corpus.without(Set.copyOf(Evaluation.leaked(builtIn, corpus)));
+        Corpus unseen = corpus.without(Set.copyOf(TrainedOn.leaked(builtIn, corpus)));
         Split bySite = Split.bySite(unseen, 1);
         List<Halves> halves = IntStream.range(0, splits)
                 .mapToObj(seed -> halves(bySite, seed))
@@ -107,8 +107,7 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
     }
 
     private static Decisions decisions(Model model, List<Example> rows) {
-        List<Prediction> predictions =
-                Evaluation.predictions(ParagraphClassifier.of(model.anySubject()), model.labels(), rows);
+        List<Prediction> predictions = Prediction.of(ParagraphClassifier.of(model.anySubject()), model.labels(), rows);
         return Decisions.of(model.labels(), predictions, model.policy()).orElseThrow();
     }
 

@@ -25,8 +25,8 @@ import org.parasift.train.TrainingResult;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.markup.JsonLines;
 import org.parasift.train.internal.options.Progress;
@@ -129,11 +129,7 @@ final class OwnLabelsRun {
                 .distinct()
                 .sorted()
                 .toList();
-        return Scores.of(
-                        labels,
-                        Evaluation.predictions(ParagraphClassifier.of(trained), labels, test),
-                        1,
-                        Intervals.NONE)
+        return Scores.of(labels, Prediction.of(ParagraphClassifier.of(trained), labels, test), 1, Intervals.NONE)
                 .macroF1();
     }
 

@@ -20,7 +20,6 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Decisions;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.adapt.LabellingOrder;
 import org.parasift.train.internal.finetune.FineTuner;
@@ -148,7 +147,7 @@ public final class SmallLabelSets {
     }
 
     private static List<Prediction> predict(Model model, List<List<Example>> articles) {
-        return Evaluation.predictions(
+        return Prediction.of(
                 ParagraphClassifier.of(model.anySubject()),
                 model.labels(),
                 articles.stream().flatMap(List::stream).toList());

@@ -11,8 +11,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.eval.Predictions;
 
 /** Scores the built-in model without each of its parts, for {@code bench costs} and {@code bench quality}. */
 final class Ablation {
@@ -67,7 +67,7 @@ final class Ablation {
         SpamScores overall = SpamScores.of(all, seed);
         row.add(overall.recall());
         row.add(overall.kept().value());
-        for (List<Prediction> kind : TestSplices.byKind(Evaluation.decisions(classifier, NewsData.LABELS, inserted))
+        for (List<Prediction> kind : TestSplices.byKind(Predictions.decisions(classifier, NewsData.LABELS, inserted))
                 .values()) {
             row.add(kind.isEmpty() ? "–" : SpamScores.dropped(kind, seed));
         }
@@ -90,7 +90,7 @@ final class Ablation {
         ParagraphClassifier classifier = ParagraphClassifier.of(variant);
         List<Object> row = new ArrayList<>(List.of(name));
         for (List<Example> lines : List.of(articles.rows(), inserted)) {
-            List<Example> wrong = Evaluation.decisions(classifier, NewsData.LABELS, lines).stream()
+            List<Example> wrong = Predictions.decisions(classifier, NewsData.LABELS, lines).stream()
                     .filter(Prediction::isWrong)
                     .map(Prediction::example)
                     .toList();

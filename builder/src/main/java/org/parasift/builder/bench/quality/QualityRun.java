@@ -18,8 +18,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.eval.Predictions;
 
 /**
  * Scores the built-in model on articles and pages that it was not trained on, and on its training data.
@@ -94,7 +94,7 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
                         + " by generators that are not used in training. Dropping a true title is an error.");
         for (TestSplices generator : TestSplices.values()) {
             List<Prediction> all =
-                    Evaluation.decisions(classifier, NewsData.LABELS, articles.inserted(generator, seed));
+                    Predictions.decisions(classifier, NewsData.LABELS, articles.inserted(generator, seed));
             TestSplices.byKind(all)
                     .forEach((kind, own) -> rows.add(List.of(
                             generator.title, kind, own.size(), own.isEmpty() ? "–" : SpamScores.dropped(own, seed))));

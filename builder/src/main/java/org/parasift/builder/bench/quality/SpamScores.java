@@ -11,6 +11,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.metrics.Baselines;
 
 /** Metrics for the spam label, with 95% intervals. */
@@ -21,7 +22,7 @@ record SpamScores(Scores scores, List<Prediction> predictions) {
 
     /** Scores the two rule-based baselines, by title. */
     static Map<String, SpamScores> ofRules(List<Example> rows, long seed) {
-        Map<String, List<Prediction>> predictions = Baselines.predictions(NewsData.LABELS, rows);
+        Map<String, List<Prediction>> predictions = Predictions.ofBaselines(NewsData.LABELS, rows);
         Map<String, SpamScores> scores = new LinkedHashMap<>();
         for (Baselines rule : List.of(Baselines.TWO_LINE_RULE, Baselines.C4_LINE_FILTER)) {
             scores.put(rule.title(), of(predictions.getOrDefault(rule.title(), List.of()), seed));

@@ -24,8 +24,8 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.eval.Predictions;
 
 /** Scores the built-in model on its own training data, or if {@code quick} on the first text of each set. */
 record TrainingTables(Path folder, LabelFiles labels, ParagraphClassifier classifier, boolean quick, long seed) {
@@ -48,7 +48,7 @@ record TrainingTables(Path folder, LabelFiles labels, ParagraphClassifier classi
             List<Example> rows = articles.get(id);
             if (rows != null && !(quick && sets.containsKey(file))) {
                 sets.computeIfAbsent(file, key -> new ArrayList<>())
-                        .addAll(Evaluation.decisions(classifier, NewsData.LABELS, rows));
+                        .addAll(Predictions.decisions(classifier, NewsData.LABELS, rows));
             }
         });
         String text = "The network was trained on the articles of the default label files." + CAVEAT

@@ -23,8 +23,10 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.text.Clusters;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
@@ -64,9 +66,9 @@ public record UnseenArticles(Map<String, List<Example>> sets, SplicingPool pool,
 
     private static List<Example> labelled(Path file, int limit, Map<String, String> hashes) throws IOException {
         Corpus corpus = CorpusReader.readCsv(file, CsvColumns.USUAL);
-        corpus.requireLabels(NewsData.LABELS, "the built-in model", "");
+        CorpusChecks.requireLabels(corpus, NewsData.LABELS, "the built-in model", "");
         hashes.putAll(corpus.hashes());
-        Set<String> copies = Set.copyOf(Evaluation.leaked(ParagraphClassifier.builtIn(), corpus));
+        Set<String> copies = Set.copyOf(TrainedOn.leaked(ParagraphClassifier.builtIn(), corpus));
         List<Example> rows = corpus.without(copies).counted();
         if (rows.isEmpty()) {
             throw new BenchException(file + ": nothing to score (expected articles that the model was not trained on)");
@@ -126,7 +128,7 @@ public record UnseenArticles(Map<String, List<Example>> sets, SplicingPool pool,
     /** Classifies each set. A prediction is labelled spam if the line is dropped. */
     Map<String, List<Prediction>> predict(ParagraphClassifier classifier) {
         Map<String, List<Prediction>> predictions = new LinkedHashMap<>();
-        sets.forEach((name, rows) -> predictions.put(name, Evaluation.decisions(classifier, NewsData.LABELS, rows)));
+        sets.forEach((name, rows) -> predictions.put(name, Predictions.decisions(classifier, NewsData.LABELS, rows)));
         return predictions;
     }
 

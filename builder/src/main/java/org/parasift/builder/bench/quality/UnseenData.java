@@ -11,7 +11,8 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.TrainedOn;
 
 /**
  * Scores the built-in model on the seeds and on pages, which are never trained on.
@@ -51,14 +52,14 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
 
     /** Compares the model with the baselines on pages from other collections, excluding near-duplicates of training data. */
     Table pages(Corpus pages) {
-        Set<String> copies = new HashSet<>(Evaluation.leaked(classifier, pages));
+        Set<String> copies = new HashSet<>(TrainedOn.leaked(classifier, pages));
         List<Example> unseen = pages.counted().stream()
                 .filter(row -> !copies.contains(row.article().id()))
                 .toList();
         List<List<Object>> rows = new ArrayList<>();
         SpamScores.ofRules(unseen, seed).forEach((rule, scores) -> rows.add(figures(rule, scores, "–")));
         SpamScores own = SpamScores.of(
-                Evaluation.predictions(classifier, NewsData.LABELS, unseen).stream()
+                Prediction.of(classifier, NewsData.LABELS, unseen).stream()
                         .map(row ->
                                 row.decided(NewsData.LABELS, classifier.model().policy()))
                         .toList(),

@@ -27,6 +27,7 @@ import org.parasift.cli.internal.folder.StagedFile;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.DetailedRecords;
 import org.parasift.io.internal.write.Rescue;
@@ -175,7 +176,7 @@ abstract class ArticleCommand extends BaseCommand {
                     phrases.add(line);
                 } else if (!line.isBlank()) {
                     throw new InputException(
-                            file.toString(), i + 1, InputException.quote(line), "a phrase with a word");
+                            file.toString(), i + 1, MalformedDataException.quote(line), "a phrase with a word");
                 }
             }
         }

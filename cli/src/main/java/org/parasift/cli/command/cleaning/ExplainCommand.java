@@ -28,13 +28,13 @@ import org.parasift.cli.internal.explain.LabelExplanations;
 import org.parasift.cli.internal.explain.ParagraphExplanations;
 import org.parasift.cli.internal.run.DocumentRun;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.LabelledLines;
 import org.parasift.io.internal.write.Rescue;
-import org.parasift.train.corpus.InputException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -162,7 +162,7 @@ public final class ExplainCommand extends BaseCommand {
         for (String label : labels) {
             check(
                     classifier.labels().contains(label),
-                    model.shown() + " has no label " + InputException.quote(label)
+                    model.shown() + " has no label " + MalformedDataException.quote(label)
                             + " ('parasift inspect' lists them)");
         }
         input.readWholeRecords();
@@ -231,8 +231,9 @@ public final class ExplainCommand extends BaseCommand {
             }
         }
         for (String id : missing) {
-            console.complain(String.join(", ", input.names()) + ": no article has the id " + InputException.quote(id)
-                    + (example.isEmpty() ? "" : " (the first id is " + InputException.quote(example) + ")"));
+            console.complain(String.join(", ", input.names()) + ": no article has the id "
+                    + MalformedDataException.quote(id)
+                    + (example.isEmpty() ? "" : " (the first id is " + MalformedDataException.quote(example) + ")"));
             exitCode = ExitCode.BAD_INPUT;
         }
     }

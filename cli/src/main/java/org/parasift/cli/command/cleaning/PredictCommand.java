@@ -19,6 +19,7 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.input.InputDocuments;
@@ -29,7 +30,6 @@ import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.Rescue;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -179,7 +179,7 @@ public final class PredictCommand extends BaseCommand {
                 documents
                         .header()
                         .flatMap(rows::staleColumn)
-                        .ifPresent(column -> console.complain("columns such as " + InputException.quote(column)
+                        .ifPresent(column -> console.complain("columns such as " + MalformedDataException.quote(column)
                                 + " are from an earlier run and unchanged"));
                 out.write(rows.end(documents.header()) + array.end());
             }

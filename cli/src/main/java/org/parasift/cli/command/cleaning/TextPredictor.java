@@ -21,7 +21,7 @@ import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 
 /** Predicts the labels of whole texts, with either kind of model. Thread-safe. */
 sealed interface TextPredictor {
@@ -89,7 +89,7 @@ sealed interface TextPredictor {
         @Override
         public boolean usesContext() {
             return findsBoilerplate()
-                    || manifest().containsKey(Evaluation.SKETCHES)
+                    || manifest().containsKey(TrainedOn.SKETCHES)
                     || !classifier.model().recipe().families().stream().allMatch(SingleLabel::needsOnlyText);
         }
 

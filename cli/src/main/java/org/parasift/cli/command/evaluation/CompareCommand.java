@@ -26,12 +26,13 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.eval.MultiLabelComparison;
 import org.parasift.train.internal.eval.PairedComparison;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.tuning.CleaningLabels;
 import org.parasift.train.internal.tuning.StoryLoss;
 import picocli.CommandLine.Command;
@@ -123,7 +124,7 @@ public final class CompareCommand extends BaseCommand {
         MultiLabelCorpus corpus = known ? all : all.without(leaked);
         Corpus texts = corpus.texts();
         if (corpus.labels().isEmpty()) {
-            throw texts.invalid("no labelled row", "at least one; see --label-column");
+            throw CorpusChecks.invalid(texts, "no labelled row", "at least one; see --label-column");
         }
         EncoderMessages.encode(console, first.recipe(), texts);
         EncoderMessages.encode(console, second.recipe(), texts);
@@ -148,24 +149,24 @@ public final class CompareCommand extends BaseCommand {
         List<String> labels = List.copyOf(all);
         Corpus corpus = given.spelledLike(labels);
         if (corpus.counted().isEmpty()) {
-            throw corpus.invalid("no labelled row", "at least one; see --label-column");
+            throw CorpusChecks.invalid(corpus, "no labelled row", "at least one; see --label-column");
         }
-        corpus.requireLabels(first.labels(), nameA.shown(), OTHER_LABELS);
-        corpus.requireLabels(second.labels(), nameB.shown(), OTHER_LABELS);
+        CorpusChecks.requireLabels(corpus, first.labels(), nameA.shown(), OTHER_LABELS);
+        CorpusChecks.requireLabels(corpus, second.labels(), nameB.shown(), OTHER_LABELS);
         EncoderMessages.encode(console, first.recipe(), corpus);
         EncoderMessages.encode(console, second.recipe(), corpus);
         ParagraphClassifier one = ParagraphClassifier.of(first);
         ParagraphClassifier two = ParagraphClassifier.of(second);
-        TreeSet<String> leaked = new TreeSet<>(Evaluation.leaked(one, corpus));
-        leaked.addAll(Evaluation.leaked(two, corpus));
-        List<Example> fair = Evaluation.unseen(corpus, leaked);
+        TreeSet<String> leaked = new TreeSet<>(TrainedOn.leaked(one, corpus));
+        leaked.addAll(TrainedOn.leaked(two, corpus));
+        List<Example> fair = TrainedOn.unseen(corpus, leaked);
         boolean known =
                 fair.stream().anyMatch(row -> leaked.contains(row.article().id()));
         CleaningLabels names = pair.orElse(CleaningLabels.STANDARD);
-        List<Prediction> ofA = Evaluation.decisions(one, labels, fair).stream()
+        List<Prediction> ofA = Predictions.decisions(one, labels, fair).stream()
                 .map(names::standard)
                 .toList();
-        List<Prediction> ofB = Evaluation.decisions(two, labels, fair).stream()
+        List<Prediction> ofB = Predictions.decisions(two, labels, fair).stream()
                 .map(names::standard)
                 .toList();
         List<String> scored = pair.isPresent() ? RemovalPredictions.LABELS : labels;

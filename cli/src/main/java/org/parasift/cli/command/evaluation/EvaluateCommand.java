@@ -26,16 +26,17 @@ import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ScoreTable;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.Predictions;
+import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.report.Findings;
 import org.parasift.train.internal.report.Report;
 import org.parasift.train.internal.text.TextTable;
@@ -105,28 +106,28 @@ public final class EvaluateCommand extends BaseCommand {
         model.templateCoverage().check(corpus, console);
         EncoderMessages.encode(console, classifier.model().recipe(), corpus);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
-        Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
-        Evaluation evaluation = result.evaluation();
-        Optional<RemovedCharacters> removed = evaluation.decided().map(any -> removedCharacters(classifier, result));
-        String mistakes = WorstMistakes.of(corpus, labels, result.predictions(), isBrief());
+        Evaluation evaluation = Evaluation.of(classifier, corpus, intervals);
+        Optional<RemovedCharacters> removed =
+                evaluation.decided().map(any -> removedCharacters(classifier, evaluation));
+        String mistakes = WorstMistakes.of(corpus, labels, evaluation.predictions(), isBrief());
         String text = heading(classifier.model(), corpus, evaluation)
                 + (isBrief()
                         ? ScoreTable.brief(evaluation) + mistakes + MORE
                         : ScoreTable.of(evaluation)
-                                + averagePrecisions(labels, result.predictions())
+                                + averagePrecisions(labels, evaluation.predictions())
                                 + removed.map(counts -> "\n" + counts.text()).orElse("")
                                 + mistakes);
         if (report.instead()) {
             console.say(text.stripTrailing());
         } else {
             json.write(console, text, () -> {
-                ObjectNode figures = evaluation.toJson();
+                ObjectNode figures = ScoresJson.of(evaluation);
                 removed.ifPresent(counts -> counts.addTo(figures));
                 return figures;
             });
         }
         if (report.isWanted()) {
-            report.write(console, page(classifier.model(), corpus, result).html());
+            report.write(console, page(classifier.model(), corpus, evaluation).html());
         }
     }
 
@@ -135,10 +136,10 @@ public final class EvaluateCommand extends BaseCommand {
         return report.instead() ? console.isTalkOnTerminal() : console.isOutputOnTerminal();
     }
 
-    private RemovedCharacters removedCharacters(ParagraphClassifier classifier, Evaluation.Judged result) {
+    private RemovedCharacters removedCharacters(ParagraphClassifier classifier, Evaluation evaluation) {
         return RemovedCharacters.of(
                 wholeLines.applyTo(ArticleCleaner.of(classifier)),
-                result.predictions().stream().map(Prediction::example).toList());
+                evaluation.predictions().stream().map(Prediction::example).toList());
     }
 
     private void evaluate(MultiLabelClassifier classifier) throws IOException {
@@ -162,7 +163,7 @@ public final class EvaluateCommand extends BaseCommand {
         unknown.removeAll(Set.copyOf(classifier.labels()));
         if (!unknown.isEmpty()) {
             console.complain(corpus.texts().name() + ": " + NumberFormats.count(unknown.size(), "label")
-                    + " that the model does not know, such as " + InputException.quote(unknown.get(0))
+                    + " that the model does not know, such as " + MalformedDataException.quote(unknown.get(0))
                     + ", counted as missed");
         }
         EncoderMessages.encode(console, classifier.recipe(), corpus.texts());
@@ -178,17 +179,17 @@ public final class EvaluateCommand extends BaseCommand {
                 + MultiLabelText.scores(scores, isBrief() ? BRIEF_LABELS : Integer.MAX_VALUE)
                 + WorstMistakes.of(corpus, predictions, isBrief())
                 + (isBrief() ? "\nmore      redirect the output for all labels and more mistakes\n" : "");
-        json.write(console, text, scores::toJson);
+        json.write(console, text, () -> ScoresJson.of(scores));
     }
 
-    private Report page(Model scored, Corpus corpus, Evaluation.Judged result) {
+    private Report page(Model scored, Corpus corpus, Evaluation evaluation) {
         Findings findings = new Findings();
-        findings.add(Optional.of(scored), result.predictions());
+        findings.add(Optional.of(scored), evaluation.predictions());
         return new Report(
                 corpus,
                 Optional.empty(),
-                result.evaluation(),
-                result.predictions(),
+                evaluation,
+                evaluation.predictions(),
                 scored,
                 findings,
                 Optional.empty(),
@@ -209,7 +210,7 @@ public final class EvaluateCommand extends BaseCommand {
 
     /** Lists the values behind a macro average precision, which hides the low one of a rare label. */
     private static String averagePrecisions(List<String> labels, List<Prediction> predictions) {
-        SortedMap<String, Double> byLabel = Scores.averagePrecisions(labels, predictions);
+        SortedMap<String, Double> byLabel = Predictions.averagePrecisions(labels, predictions);
         if (byLabel.size() < 2) {
             return "";
         }

@@ -12,6 +12,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.eval.Predictions;
 
 /** Reduces any model's labels to the two that threshold selection knows: those that it removes count as spam. */
 final class RemovalPredictions {
@@ -46,12 +47,12 @@ final class RemovalPredictions {
 
     /** Classifies rows again and counts the decisions, because a decision rule can depend on the threshold. */
     static Decisions counts(Model model, List<Prediction> earlier) {
-        List<Prediction> actual = Evaluation.predictions(
+        List<Prediction> actual = Prediction.of(
                 ParagraphClassifier.of(model),
                 model.labels(),
                 earlier.stream().map(Prediction::example).toList());
         if (model.dropLabels().size() > 1) {
-            actual = Evaluation.forAnyThreshold(model, actual); // reveals the rules that protect a row from the sum
+            actual = Predictions.forAnyThreshold(model, actual); // reveals the rules that protect a row from the sum
         }
         DecisionPolicy policy = new DecisionPolicy(
                 REMOVED, model.policy().review(), model.policy().drop());
@@ -64,12 +65,17 @@ final class RemovalPredictions {
     }
 
     /** Adds the counts of decisions, which the evaluation of more than two labels lacks. */
-    static Evaluation withDecisions(Evaluation.Judged judged, Model model) {
-        Evaluation own = judged.evaluation();
+    static Evaluation withDecisions(Evaluation own, Model model) {
         Optional<Evaluation.Decided> decided = own.decided()
                 .or(() -> Optional.of(
-                        new Evaluation.Decided(model.policy(), counts(model, judged.predictions()), own.scores())));
+                        new Evaluation.Decided(model.policy(), counts(model, own.predictions()), own.scores())));
         return new Evaluation(
-                own.scores(), own.articles(), own.paragraphs(), own.scored(), own.leaked(), own.baselines(), decided);
+                own.scores(),
+                own.articles(),
+                own.paragraphs(),
+                own.predictions(),
+                own.leaked(),
+                own.baselines(),
+                decided);
     }
 }

@@ -27,8 +27,10 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.eval.Tuning;
 import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.tuning.CleaningLabels;
@@ -147,16 +149,17 @@ public final class TuneCommand extends BaseCommand {
         Corpus corpus = given.spelledLike(old.labels());
         model.templateCoverage().check(corpus, console);
         EncoderMessages.encode(console, old.recipe(), corpus);
-        Evaluation.Judged judged = Evaluation.judged(ParagraphClassifier.of(old), corpus, Intervals.NONE);
-        Evaluation evaluation = RemovalPredictions.withDecisions(judged, old);
-        List<Prediction> predictions = Evaluation.forAnyThreshold(old, judged.predictions());
+        Evaluation scored = Evaluation.of(ParagraphClassifier.of(old), corpus, Intervals.NONE);
+        Evaluation evaluation = RemovalPredictions.withDecisions(scored, old);
+        List<Prediction> predictions = Predictions.forAnyThreshold(old, scored.predictions());
         List<Prediction> removals = RemovalPredictions.of(old, predictions);
         List<String> found = predictions.stream()
                 .map(row -> row.example().label())
                 .distinct()
                 .toList();
         if (removals.stream().map(row -> row.example().label()).distinct().count() < 2) {
-            throw corpus.invalid(
+            throw CorpusChecks.invalid(
+                    corpus,
                     found.isEmpty() ? "no labelled rows" : "only " + String.join(" and ", found) + " rows",
                     "rows to keep and rows to remove that the model was not trained on");
         }
@@ -164,8 +167,10 @@ public final class TuneCommand extends BaseCommand {
         boolean known = evaluation.onTrainingData() || !files.isEmpty();
         if (known && !anyway) {
             String seen = files.isEmpty() ? "all of these articles" : String.join(", ", files);
-            throw corpus.invalid(
-                    "the model was trained on " + seen, "unseen articles; --anyway tunes on these without a guarantee");
+            throw CorpusChecks.invalid(
+                    corpus,
+                    "the model was trained on " + seen,
+                    "unseen articles; --anyway tunes on these without a guarantee");
         }
         SamplingUnits units = unit.of(corpus);
         Tuning.Goal target = goal.goal();

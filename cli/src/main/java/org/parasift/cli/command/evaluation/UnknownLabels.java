@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Set;
 import org.parasift.classify.Model;
 import org.parasift.cli.output.Console;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
 /** Handles the rows of a test set whose label the model does not know. */
@@ -25,7 +26,7 @@ final class UnknownLabels {
             boolean isPair = CleaningLabels.applyTo(model) && corpus.labels().size() == 2;
             String advice = (isPair ? "; --drop-label says which of two other labels is spam" : "")
                     + (anyKnown ? "; --lenient skips such rows" : "");
-            corpus.requireLabels(labels, "the model", advice);
+            CorpusChecks.requireLabels(corpus, labels, "the model", advice);
             return corpus;
         }
         Notices notices = new Notices();
@@ -33,7 +34,7 @@ final class UnknownLabels {
         for (Example row : corpus.examples()) {
             boolean unknown = row.counts() && !known.contains(row.label());
             if (unknown) {
-                String place = corpus.file() + ":" + row.line() + " " + InputException.quote(row.label());
+                String place = corpus.file() + ":" + row.line() + " " + MalformedDataException.quote(row.label());
                 notices.skip("a label that the model does not know", "; the scores leave out these errors", place);
                 console.counts().add(-1); // the row was counted as read
             }

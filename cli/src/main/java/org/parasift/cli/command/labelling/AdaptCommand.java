@@ -24,9 +24,10 @@ import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.internal.adapt.Adaptation;
 import org.parasift.train.internal.adapt.SiteAdapter;
+import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.result.TrainingOutput;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 import org.parasift.train.internal.tuning.CleaningLabels;
@@ -101,10 +102,11 @@ public final class AdaptCommand extends BaseCommand {
             throw new InputException(String.join(", ", unlabelled), 0, found, MIN_ARTICLES + " or more");
         }
         Corpus given = labels == null ? Corpus.EMPTY : columns.read(console, labels);
-        given.requireArticles();
+        CorpusChecks.requireArticles(given);
         Model start = model.forLabels(read, given, console);
         Corpus spelled = given.spelledLike(start.labels());
-        spelled.requireLabels(start.labels(), "the model", "; --drop-label says which of two other labels is spam");
+        CorpusChecks.requireLabels(
+                spelled, start.labels(), "the model", "; --drop-label says which of two other labels is spam");
         Corpus labelled = CleaningLabels.of(start).standard(spelled);
         // The labelling page writes the standard labels, which must not rename a model.
         CleaningLabels names = CleaningLabels.of(start).equals(CleaningLabels.STANDARD)
@@ -115,7 +117,7 @@ public final class AdaptCommand extends BaseCommand {
                 old, articles, crawl.stream().map(UnlabelledArticle::site).toList());
         Adaptation adapted = Adaptation.of(site, labelled, seed);
         StringBuilder text = new StringBuilder(text(articles, labelled, adapted));
-        List<String> known = Evaluation.leaked(ParagraphClassifier.of(old), labelled);
+        List<String> known = TrainedOn.leaked(ParagraphClassifier.of(old), labelled);
         Optional<AdaptationEffect> effect = site.effect(adapted.model(), labelled, seed);
         effect.ifPresentOrElse(
                 found -> text.append("\nheld out  by article, before and after")

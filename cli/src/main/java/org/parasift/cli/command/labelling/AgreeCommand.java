@@ -28,6 +28,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.eval.Agreement;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -122,8 +123,8 @@ public final class AgreeCommand extends BaseCommand {
     }
 
     private void merge(Corpus first, Corpus second, Path to) throws IOException {
-        first.requireArticles();
-        second.requireArticles();
+        CorpusChecks.requireArticles(first);
+        CorpusChecks.requireArticles(second);
         LabelFile file = LabelFile.open(to).restrictedTo(console.readers());
         if (!file.rows().isEmpty()) {
             throw new InputException(to.toString(), 0, "already contains labels", "a new file");

@@ -31,6 +31,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.data.CorpusChecks;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -83,7 +84,7 @@ public final class DataOptions extends ReadingOptions {
     public Corpus readForTraining(Console console, Path data) throws IOException {
         Optional<LabelledInput> input = input(console, data, false);
         if (input.isEmpty()) {
-            return read(console, data).trainable();
+            return CorpusChecks.trainable(read(console, data));
         }
         Corpus corpus =
                 input.get().read((in, name, options) -> trainable(console, CorpusReader.read(in, name, options)));
@@ -94,7 +95,7 @@ public final class DataOptions extends ReadingOptions {
 
     private static Corpus trainable(Console console, Corpus corpus) {
         try {
-            return corpus.trainable();
+            return CorpusChecks.trainable(corpus);
         } catch (InputException e) {
             corpus.notices().lines().forEach(console::complain); // skipped rows may be the cause
             throw e;
@@ -208,6 +209,6 @@ public final class DataOptions extends ReadingOptions {
     private static void report(Console console, Corpus corpus) {
         console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
         console.tell(corpus.notices(), corpus.replaced());
-        corpus.suggestionWarning().ifPresent(warning -> console.complain(corpus.name() + ": " + warning));
+        CorpusChecks.suggestionWarning(corpus).ifPresent(warning -> console.complain(corpus.name() + ": " + warning));
     }
 }

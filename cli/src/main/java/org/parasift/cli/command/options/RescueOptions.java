@@ -74,7 +74,7 @@ public final class RescueOptions {
                     .toList();
         } catch (MalformedDataException e) {
             String problem = String.valueOf(e.getMessage()).replace(TextDecoder.ADVICE, "save the file as UTF-8");
-            throw InputException.in(file.toString(), new MalformedDataException(e.line(), problem));
+            throw new InputException(file.toString(), e.line(), problem).causedBy(e);
         } catch (IOException e) {
             throw new IOException(IoMessages.of(file.toString(), e), e);
         }
@@ -84,8 +84,10 @@ public final class RescueOptions {
     public static void tellUnmatched(Rescue rescue, Console console, Collection<String> found) {
         Set<String> missing = rescue.unmatched(found);
         if (!missing.isEmpty()) {
-            List<String> shown =
-                    missing.stream().limit(MAX_SHOWN).map(InputException::quote).toList();
+            List<String> shown = missing.stream()
+                    .limit(MAX_SHOWN)
+                    .map(MalformedDataException::quote)
+                    .toList();
             console.complain("--keep-ids: " + NumberFormats.count(missing.size(), "id") + " matched no record: "
                     + String.join(", ", shown) + (missing.size() > MAX_SHOWN ? ", …" : ""));
         }

@@ -19,12 +19,14 @@ import org.parasift.cli.internal.columns.InputColumns;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.FieldNames;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.fit.TooFewRowsException;
 import org.parasift.train.internal.metrics.Binomial;
 import org.parasift.train.internal.result.TrainingOutput;
@@ -121,7 +123,7 @@ public final class TrainTopicCommand extends BaseCommand {
         List<TopicExample> examples = new ArrayList<>();
         String source = data;
         if (other == null) {
-            Corpus corpus = columns.read(console, Path.of(data)).trainable();
+            Corpus corpus = CorpusChecks.trainable(columns.read(console, Path.of(data)));
             String label = onTopicLabel(corpus, name);
             name = topic == null && TopicExample.namesTopic(label) ? label : name;
             examples.addAll(TopicExample.of(corpus, label));
@@ -157,8 +159,8 @@ public final class TrainTopicCommand extends BaseCommand {
                 .orElseThrow(() -> noTopicLabel(corpus));
         for (String label : labels) {
             if (!label.equals(found) && isSimilar(label, found)) {
-                console.complain(data + ": label " + InputException.quote(label) + " resembles "
-                        + InputException.quote(found) + ", but counts as off-topic");
+                console.complain(data + ": label " + MalformedDataException.quote(label) + " resembles "
+                        + MalformedDataException.quote(found) + ", but counts as off-topic");
             }
         }
         return found;
@@ -173,8 +175,8 @@ public final class TrainTopicCommand extends BaseCommand {
         String listed = "the labels " + String.join(", ", labels.subList(0, Math.min(20, labels.size())))
                 + (labels.size() > 20 ? " and more" : "");
         return topic == null
-                ? corpus.invalid(listed, "--topic with the one that marks on-topic articles")
-                : corpus.invalid("--topic " + InputException.quote(topic), "one of " + listed);
+                ? CorpusChecks.invalid(corpus, listed, "--topic with the one that marks on-topic articles")
+                : CorpusChecks.invalid(corpus, "--topic " + MalformedDataException.quote(topic), "one of " + listed);
     }
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {

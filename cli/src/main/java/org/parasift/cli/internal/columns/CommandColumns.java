@@ -11,8 +11,8 @@ import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.SharedChoice;
 import org.parasift.io.internal.columns.TableSource;
 import org.parasift.io.internal.data.Field;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.ReadSettings;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -58,7 +58,7 @@ public final class CommandColumns {
         String label = request.sought().get(Field.LABEL);
         if (label != null && choice.isShared() && !choice.recorded().containsKey(Field.LABEL)) {
             console.complain(files.get(0).name() + ": the model was trained on the labels in column "
-                    + InputException.quote(label) + ", which this file lacks");
+                    + MalformedDataException.quote(label) + ", which this file lacks");
         }
         choice.notes().forEach(console::complain);
         return choice;

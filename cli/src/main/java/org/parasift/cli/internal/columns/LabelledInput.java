@@ -115,7 +115,7 @@ public final class LabelledInput {
             advice.add("Check the columns in this command, and run it:");
             advice.add("  parasift " + ShellWords.line(commandWith(guess.best())));
         }
-        String message = String.valueOf(failure.getMessage());
+        String message = failure.commandLineMessage();
         boolean ambiguous = message.contains("(expected one; see --");
         return new AdviceException(ambiguous ? message : source.name() + ": " + guess.problem(), advice, failure);
     }
@@ -132,7 +132,7 @@ public final class LabelledInput {
 
     /** Mentions {@code --lenient} if a record is at fault and its message names no option of its own. */
     private RuntimeException withAdvice(InputException failure) {
-        String message = String.valueOf(failure.getMessage());
+        String message = failure.commandLineMessage();
         return failure.line() == 0 || message.contains(" --") || options.lenient() || options.strict()
                 ? failure
                 : new AdviceException(

@@ -25,6 +25,7 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Figures;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.io.internal.read.InputFiles;
@@ -69,7 +70,7 @@ public final class ParagraphExplanations {
             throw new InputException(
                     InputFiles.shown(document.origin().file()),
                     0,
-                    "paragraph " + paragraph + " of article " + InputException.quote(document.id()),
+                    "paragraph " + paragraph + " of article " + MalformedDataException.quote(document.id()),
                     all == 1 ? "0, it has one paragraph" : "0 to " + (all - 1));
         }
         StringBuilder text = new StringBuilder();

@@ -253,7 +253,7 @@ public final class DocumentRun {
         try {
             return new Done<>(document, document, work.apply(document));
         } catch (InputException e) {
-            reason = String.valueOf(e.getMessage());
+            reason = e.commandLineMessage();
         } catch (OutOfMemoryError e) {
             // This record's memory is collectable by now, and the others may need less.
             int paragraphs = document instanceof InputDocument.Text text

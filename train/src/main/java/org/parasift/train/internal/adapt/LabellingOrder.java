@@ -15,7 +15,7 @@ import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.sparse.FeatureVector;
 import org.parasift.text.Article;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Sketches;
 
 /**
@@ -63,7 +63,7 @@ public final class LabellingOrder {
         // Paragraph labels do not train the topic filter, so its uncertainty is irrelevant.
         order.findDoubt(classifier.anyTopic());
         order.compare();
-        String sketches = classifier.model().manifest().getOrDefault(Evaluation.SKETCHES, "");
+        String sketches = classifier.model().manifest().getOrDefault(TrainedOn.SKETCHES, "");
         return order.choose(labelled, Set.copyOf(Sketches.parse(sketches).copies(articles)));
     }
 

@@ -14,11 +14,12 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.data.SamplingUnits;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.CrossValidator;
 import org.parasift.train.internal.eval.PairedComparison;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.tuning.AdaptationEffect;
 import org.parasift.train.internal.tuning.CleaningLabels;
@@ -88,7 +89,7 @@ public final class SiteAdapter {
      * @return empty if fewer than {@value #MIN_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public Optional<AdaptationEffect> effect(Model adapted, Corpus labelled, long seed) {
-        Set<String> known = Set.copyOf(Evaluation.leaked(before, labelled));
+        Set<String> known = Set.copyOf(TrainedOn.leaked(before, labelled));
         Split split = Split.withinSite(labelled.without(known), seed);
         if (split.groups() < MIN_HELD_OUT) {
             return Optional.empty();
@@ -116,7 +117,7 @@ public final class SiteAdapter {
     private record FoldPair(List<Prediction> before, List<Prediction> after) {}
 
     private static List<Prediction> decisions(Model of, List<Example> rows) {
-        return Evaluation.decisions(ParagraphClassifier.of(of), of.labels(), rows);
+        return Predictions.decisions(ParagraphClassifier.of(of), of.labels(), rows);
     }
 
     private FineTuner tuner(long seed) {

@@ -46,11 +46,9 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
     /** Reads data that has at least two labels, and one per row. */
     public static LabelledFile<Corpus> read(Path data) throws IOException {
         LabelledFile<Corpus> read = isFile(data)
-                ? readFile(
-                        data,
-                        (in, name, options) ->
-                                CorpusReader.read(in, name, options).trainable())
-                : new LabelledFile<>(CorpusReader.read(data, DEFAULTS).trainable(), CsvColumns.USUAL, List.of());
+                ? readFile(data, (in, name, options) -> CorpusChecks.trainable(CorpusReader.read(in, name, options)))
+                : new LabelledFile<>(
+                        CorpusChecks.trainable(CorpusReader.read(data, DEFAULTS)), CsvColumns.USUAL, List.of());
         return read.withNotesOn(read.corpus);
     }
 
@@ -94,7 +92,7 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
     private LabelledFile<T> withNotesOn(Corpus texts) {
         List<String> all = new ArrayList<>(notes);
         all.addAll(texts.notices().lines());
-        texts.suggestionWarning().ifPresent(warning -> all.add(texts.name() + ": " + warning));
+        CorpusChecks.suggestionWarning(texts).ifPresent(warning -> all.add(texts.name() + ": " + warning));
         return new LabelledFile<>(corpus, columns, all);
     }
 }

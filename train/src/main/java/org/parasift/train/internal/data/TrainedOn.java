@@ -3,6 +3,8 @@ package org.parasift.train.internal.data;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,15 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.text.Hashes;
+import org.parasift.train.internal.text.Sketches;
 
-/** Detects the files and the standalone texts that a model was trained on, by the hashes in its manifest. */
+/** Detects the files, articles and standalone texts that a model was trained on, by the hashes in its manifest. */
 public final class TrainedOn {
     /** The manifest key that holds the {@link #hashesOfTexts}. A fine-tuned model also has its base model's, with a prefix. */
     public static final String TEXTS = "data.textHashes";
+
+    /** The manifest key that holds the {@link Sketches} of a model's training articles. */
+    public static final String SKETCHES = "data.sketches";
 
     private static final String HASH = "data.sha256.";
 
@@ -29,6 +36,28 @@ public final class TrainedOn {
     private static final Base64.Encoder LINES = Base64.getMimeEncoder(120, new byte[] {'\n'});
 
     private TrainedOn() {}
+
+    /**
+     * Returns the IDs of near-duplicates of a model's training articles. Standalone texts must be {@linkplain #texts
+     * copies}, because short ones are often similar by chance.
+     */
+    public static List<String> leaked(ParagraphClassifier classifier, Corpus corpus) {
+        Map<String, String> manifest = classifier.model().manifest();
+        if (corpus.plain()) {
+            return texts(manifest, corpus);
+        }
+        String sketches = manifest.get(SKETCHES);
+        return sketches == null ? List.of() : Sketches.parse(sketches).copies(corpus.articles());
+    }
+
+    /** Returns the counted rows outside the {@code leaked} training articles, or all counted rows if there are no others. */
+    public static List<Example> unseen(Corpus corpus, Collection<String> leaked) {
+        Set<String> copies = new HashSet<>(leaked);
+        List<Example> rows = corpus.counted().stream()
+                .filter(row -> !copies.contains(row.article().id()))
+                .toList();
+        return rows.isEmpty() ? corpus.counted() : rows;
+    }
 
     /** Returns the files of a corpus that a model was trained on; see {@link #files(Map, Corpus)}. */
     public static List<String> files(Model model, Corpus corpus) {

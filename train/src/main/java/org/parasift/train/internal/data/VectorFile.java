@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.data.Decompression;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
@@ -224,14 +225,14 @@ public final class VectorFile {
         // GloVe has a few words that contain spaces.
         int first = fields.size() - dimensions;
         if (first < 1 || (first > 1 && Float.isFinite(number(fields.get(first - 1))))) {
-            String found = fields.size() - 1 + " numbers after " + InputException.quote(fields.get(0));
+            String found = fields.size() - 1 + " numbers after " + MalformedDataException.quote(fields.get(0));
             throw new InputException(name, line, found, Integer.toString(dimensions));
         }
         float[] vector = new float[dimensions];
         for (int d = 0; d < dimensions; d++) {
             vector[d] = number(fields.get(first + d));
             if (!Float.isFinite(vector[d])) {
-                String found = "value " + InputException.quote(fields.get(first + d));
+                String found = "value " + MalformedDataException.quote(fields.get(first + d));
                 throw new InputException(name, line, found, "a finite number, in " + FORMAT);
             }
         }

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.metrics.Bootstrap;
 import org.parasift.train.internal.metrics.ExactBounds;
 import org.parasift.train.internal.metrics.PredictionTable;
@@ -83,7 +85,8 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
                             other.file(),
                             pair.line(),
                             "paragraph " + pair.paragraph() + " of article " + id + " differs",
-                            "the text of " + first.file() + ":" + row.line() + ", " + InputException.quote(row.text()));
+                            "the text of " + first.file() + ":" + row.line() + ", "
+                                    + MalformedDataException.quote(row.text()));
                 }
                 if (others.containsKey(id)
                         && !row.label().isEmpty()
@@ -93,7 +96,8 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
             }
         });
         if (pairs.isEmpty()) {
-            throw other.invalid("no labelled paragraph in common with " + first.file(), "the same articles in both");
+            throw CorpusChecks.invalid(
+                    other, "no labelled paragraph in common with " + first.file(), "the same articles in both");
         }
         return new Agreement(
                 Example.byArticle(pairs.stream().map(Pair::first).toList()).size(),
@@ -111,7 +115,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
                 .sorted()
                 .toList();
         List<Double> unknown = Collections.nCopies(labels.size(), 0.0);
-        PredictionTable table = new PredictionTable(
+        PredictionTable table = Predictions.table(
                 labels,
                 pairs.stream()
                         .map(pair -> new Prediction(pair.first, pair.second.label(), unknown))

@@ -59,7 +59,7 @@ public final class Chances {
 
     /** Collects predictions whose probabilities are in the order of {@code labels}. */
     public static Chances of(List<String> labels, List<Prediction> predictions) {
-        return new Chances(new PredictionTable(labels, predictions));
+        return new Chances(Predictions.table(labels, predictions));
     }
 
     /** Returns whether the curves describe P(spam). */

@@ -10,9 +10,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.internal.metrics.Baselines;
 
 /**
  * Runs the folds of a cross-validation: each is held out once while the others train. Results do not depend on the number of
@@ -34,18 +32,18 @@ public record CrossValidator(int threads) {
     public record Fold(Optional<Model> model, List<Prediction> predictions) {
         /** Scores a model on held-out rows. The predicted label is the most probable one. */
         public static Fold of(Model model, List<String> labels, List<Example> test) {
-            return new Fold(Optional.of(model), Evaluation.predictions(ParagraphClassifier.of(model), labels, test));
+            return new Fold(Optional.of(model), Prediction.of(ParagraphClassifier.of(model), labels, test));
         }
 
         /** Scores a model on held-out rows. The predicted label is {@code spam} if cleaning drops the row. */
         public static Fold decided(Model model, List<String> labels, List<Example> test) {
-            return new Fold(Optional.of(model), Evaluation.decisions(ParagraphClassifier.of(model), labels, test));
+            return new Fold(Optional.of(model), Predictions.decisions(ParagraphClassifier.of(model), labels, test));
         }
 
         /** Predicts the only label of training rows that are not {@linkplain #canTrain enough for a model}. */
         public static Fold constant(List<Example> train, List<String> labels, List<Example> test) {
             String only = train.isEmpty() ? labels.get(0) : train.get(0).label();
-            return new Fold(Optional.empty(), Baselines.answers(labels, test, row -> only));
+            return new Fold(Optional.empty(), Prediction.ofRule(labels, test, row -> only));
         }
     }
 

@@ -98,9 +98,9 @@ public record PairedComparison(
                 differing.add(row);
             }
         }
-        PredictionTable rows = new PredictionTable(labels, a, units::of);
+        PredictionTable rows = Predictions.table(labels, a, units::of);
         WeightedMetrics first = new WeightedMetrics(rows);
-        WeightedMetrics second = new WeightedMetrics(new PredictionTable(labels, b, units::of));
+        WeightedMetrics second = new WeightedMetrics(Predictions.table(labels, b, units::of));
         ToDoubleFunction<ConfusionMatrix> f1 = counts -> rows.spam < 0 ? counts.macroF1() : counts.f1(rows.spam);
         BiFunction<WeightedMetrics, double[], double[]> figures = (model, weight) -> {
             ConfusionMatrix counts = model.confusion(weight);
@@ -120,7 +120,7 @@ public record PairedComparison(
         double[] ofB = figures.apply(second, second.once());
         return new PairedComparison(
                 a.size(),
-                Example.byArticle(Prediction.examples(a)).size(),
+                Example.byArticle(Predictions.examples(a)).size(),
                 rows.spam < 0 ? "macro F1" : "F1 of " + Baselines.SPAM,
                 new Difference(ofA[0], ofB[0], new Scores.Interval(bootstrap.low(0), bootstrap.high(0))),
                 new Difference(ofA[1], ofB[1], new Scores.Interval(bootstrap.low(1), bootstrap.high(1))),

@@ -1,10 +1,14 @@
 package org.parasift.train.internal.eval;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.metrics.Baselines;
 
@@ -12,8 +16,41 @@ import org.parasift.train.internal.metrics.Baselines;
 public final class ScoresJson {
     private ScoresJson() {}
 
+    /** Formats an evaluation that has all intervals. */
+    public static ObjectNode of(Evaluation of) {
+        ObjectNode json = withRows(of(of.scores()), of);
+        of.decided()
+                .ifPresent(decided ->
+                        add(json.putObject("decisions"), decided.policy(), decided.counts(), decided.scores()));
+        ArrayNode copies =
+                json.putObject("leaked").put("count", of.leaked().size()).putArray("articles");
+        of.leaked().forEach(copies::add);
+        ObjectNode rules = json.putObject("baselines");
+        of.baselines().forEach((name, rule) -> rules.set(name, withRows(of(rule), of)));
+        return json;
+    }
+
+    private static ObjectNode withRows(ObjectNode json, Evaluation of) {
+        return json.put("articles", of.articles())
+                .put("paragraphs", of.paragraphs())
+                .put("scored", of.scored());
+    }
+
+    /** Formats multi-label metrics, which are not rounded. */
+    public static ObjectNode of(MultiLabelScores of) {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        json.put("texts", of.texts())
+                .put("microF1", of.microF1())
+                .put("macroF1", of.macroF1())
+                .put("subsetAccuracy", of.subsetAccuracy());
+        add(json.putObject("micro"), of.micro());
+        ObjectNode labels = json.putObject("perLabel");
+        of.perLabel().forEach((label, counts) -> add(labels.putObject(label), counts));
+        return json;
+    }
+
     /** Formats all metrics, without row counts. */
-    public static ObjectNode of(Scores of) {
+    static ObjectNode of(Scores of) {
         ObjectNode json = new ObjectMapper().createObjectNode();
         of.labels().forEach(json.putArray("labels")::add);
         json.put("accuracy", round(of.accuracy()));
@@ -45,7 +82,7 @@ public final class ScoresJson {
     }
 
     /** Formats the effect of the thresholds, with intervals. */
-    public static void add(ObjectNode json, DecisionPolicy policy, Decisions counts, Scores scores) {
+    static void add(ObjectNode json, DecisionPolicy policy, Decisions counts, Scores scores) {
         json.put("review", policy.review()).put("drop", policy.drop());
         add(json, counts);
         json.put("f1", round(counts.f1())).put("reviewedShare", round(counts.reviewedShare()));
@@ -61,6 +98,14 @@ public final class ScoresJson {
         json.put("dropped", counts.dropped()).put("droppedSpam", counts.droppedSpam());
         json.put("reviewed", counts.reviewed()).put("reviewedSpam", counts.reviewedSpam());
         json.put("spam", counts.spam()).put("rest", counts.rest());
+    }
+
+    private static void add(ObjectNode json, MultiLabelScores.Counts counts) {
+        json.put("precision", counts.precision())
+                .put("recall", counts.recall())
+                .put("f1", counts.f1())
+                .put("support", counts.actual())
+                .put("predicted", counts.predicted());
     }
 
     private static void interval(ObjectNode json, String name, Scores.@Nullable Interval interval) {

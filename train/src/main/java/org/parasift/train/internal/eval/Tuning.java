@@ -129,7 +129,7 @@ public record Tuning(
             Goal goal,
             Optional<Double> review,
             long seed) {
-        PredictionTable table = new PredictionTable(labels, predictions, units::of);
+        PredictionTable table = Predictions.table(labels, predictions, units::of);
         ThresholdCounts rows = counts(table);
         ThresholdSearch search = new ThresholdSearch(rows, seed);
         ThresholdSearch.Choice choice = goal instanceof MinKept kept
@@ -141,7 +141,7 @@ public record Tuning(
         double from = Math.min(drop, review.orElse(EVEN));
         DecisionPolicy policy = new DecisionPolicy(Baselines.SPAM, from, drop);
         Decisions decisions = Decisions.of(labels, predictions, policy).orElseThrow();
-        int articles = Example.byArticle(Prediction.examples(predictions)).size();
+        int articles = Example.byArticle(Predictions.examples(predictions)).size();
         Units sampled = new Units(units.name(), table.articles, choice.needed());
         return new Tuning(
                 goal, policy, choice.supported(), choice.value(), choice.bound(), decisions, articles, sampled);
@@ -165,12 +165,12 @@ public record Tuning(
         DecisionPolicy policy =
                 new DecisionPolicy(own.dropLabel(), Math.min(own.drop(), review.orElse(own.review())), own.drop());
         Decisions decisions = Decisions.of(model.labels(), predictions, policy).orElseThrow();
-        PredictionTable table = new PredictionTable(model.labels(), predictions, units::of);
+        PredictionTable table = Predictions.table(model.labels(), predictions, units::of);
         if (cautious < goal.share || decisions.kept() < goal.share) {
             return Optional.empty();
         }
         GroupedShare recall = new ThresholdCounts(table, new double[] {own.drop()}).keptShare(0);
-        int articles = Example.byArticle(Prediction.examples(predictions)).size();
+        int articles = Example.byArticle(Predictions.examples(predictions)).size();
         Units sampled = new Units(units.name(), table.articles, recall.needed(goal.share));
         return Optional.of(
                 new Tuning(goal, policy, false, decisions.kept(), recall.lower(), decisions, articles, sampled));

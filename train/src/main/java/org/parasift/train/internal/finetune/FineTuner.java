@@ -15,11 +15,11 @@ import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.template.PageTuning;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.finetune.BaseInputs.Extracted;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.text.Sketches;
@@ -84,7 +84,7 @@ public final class FineTuner {
         this.labels = CleaningLabels.of(start);
         this.base = CleaningLabels.STANDARD.named(start);
         this.inputs = new BaseInputs(base);
-        this.known = Sketches.parse(base.manifest().getOrDefault(Evaluation.SKETCHES, ""));
+        this.known = Sketches.parse(base.manifest().getOrDefault(TrainedOn.SKETCHES, ""));
         this.penalty = new WordPenalty(base.recipe().compile(ModelImpl.of(base).knowledge()));
         this.seed = seed;
     }
@@ -115,13 +115,13 @@ public final class FineTuner {
         base.manifest().forEach((key, value) -> {
             if (key.startsWith(HASH)) {
                 manifest.put(HASH + "base/" + key.substring(HASH.length()), value);
-            } else if (!key.equals(Evaluation.SKETCHES) && !key.equals("recipe") && !key.startsWith("settings.")) {
+            } else if (!key.equals(TrainedOn.SKETCHES) && !key.equals("recipe") && !key.startsWith("settings.")) {
                 manifest.put("base." + key, value);
             }
         });
         String inherited =
                 known.toString().lines().map(line -> "base/" + line + "\n").collect(Collectors.joining());
-        manifest.put(Evaluation.SKETCHES, inherited + Sketches.of(corpus.plain() ? List.of() : corpus.articles()));
+        manifest.put(TrainedOn.SKETCHES, inherited + Sketches.of(corpus.plain() ? List.of() : corpus.articles()));
         manifest.put("recipe", base.recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
         return labels.named(ModelImpl.of(model)
@@ -153,8 +153,8 @@ public final class FineTuner {
         List<String> own = labels.names().named(base.labels());
         for (Example row : rows) {
             if (row.counts() && !own.contains(row.label())) {
-                throw new IllegalArgumentException("label " + InputException.quote(row.label()) + " in article "
-                        + InputException.quote(row.article().id()) + " (expected " + String.join(" or ", own)
+                throw new IllegalArgumentException("label " + MalformedDataException.quote(row.label()) + " in article "
+                        + MalformedDataException.quote(row.article().id()) + " (expected " + String.join(" or ", own)
                         + "; for other names, use Training with dropLabels)");
             }
         }

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Prediction;
 
 /**
  * Rules that detect spam without training. They apply when the labels are {@code spam} and one other; for other label
@@ -60,13 +59,13 @@ public enum Baselines {
 
     abstract boolean isSpam(String text, int paragraph);
 
-    /** Returns the predictions of each applicable baseline, by name. */
-    public static Map<String, List<Prediction>> predictions(List<String> labels, List<Example> rows) {
-        Map<String, List<Prediction>> all = new TreeMap<>();
+    /** Returns each baseline that applies to these rows, by name, as a function from a row to its predicted label. */
+    public static Map<String, Function<Example, String>> applicable(List<String> labels, List<Example> rows) {
+        Map<String, Function<Example, String>> all = new TreeMap<>();
         if (labels.size() == 2 && labels.contains(SPAM)) {
             String other = labels.get(1 - labels.indexOf(SPAM));
             for (Baselines rule : values()) {
-                all.put(rule.title, answers(labels, rows, row -> rule.isSpam(row) ? SPAM : other));
+                all.put(rule.title, row -> rule.isSpam(row) ? SPAM : other);
             }
             return all;
         }
@@ -74,23 +73,8 @@ public enum Baselines {
         String most = labels.stream()
                 .max(Comparator.comparingLong(label -> count.getOrDefault(label, 0L))) // a tie goes to the first
                 .orElseThrow();
-        all.put("most frequent label", answers(labels, rows, row -> most));
+        all.put("most frequent label", row -> most);
         return all;
-    }
-
-    /** Predicts the label that a rule gives each row, with certainty. */
-    public static List<Prediction> answers(List<String> labels, List<Example> rows, Function<Example, String> rule) {
-        List<List<Double>> certain = labels.stream()
-                .map(label -> List.copyOf(labels.stream()
-                        .map(each -> each.equals(label) ? 1.0 : 0.0)
-                        .toList()))
-                .toList();
-        return rows.stream()
-                .map(row -> {
-                    String label = rule.apply(row);
-                    return new Prediction(row, label, certain.get(labels.indexOf(label)));
-                })
-                .toList();
     }
 
     /** Closing quotes and brackets after the mark do not matter: {@code "Go home."} ends like a sentence. */

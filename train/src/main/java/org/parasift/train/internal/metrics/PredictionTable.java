@@ -7,7 +7,6 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Prediction;
 
 /** Predictions as arrays, from which scores, curves and thresholds are computed. */
 public final class PredictionTable {
@@ -35,13 +34,14 @@ public final class PredictionTable {
     /** By label, then by row. */
     public final double[][] probability;
 
-    /** Takes the labels in the order of the probabilities; any other label causes an {@link IllegalArgumentException}. */
-    public PredictionTable(List<String> labels, List<Prediction> predictions) {
-        this(labels, predictions, row -> row.article().id());
-    }
+    /** A labelled row with its prediction, and whether the decision rules allow it to be dropped. */
+    public record Row(Example example, String label, List<Double> probabilities, boolean droppable) {}
 
-    /** Creates a table over the sampling units that {@code unit} identifies. */
-    public PredictionTable(List<String> labels, List<Prediction> predictions, Function<Example, ?> unit) {
+    /**
+     * Creates a table over the sampling units that {@code unit} identifies. Takes the labels in the order of the
+     * probabilities; any other label causes an {@link IllegalArgumentException}.
+     */
+    public PredictionTable(List<String> labels, List<Row> predictions, Function<Example, ?> unit) {
         this.labels = labels;
         this.spam = labels.size() == 2 ? labels.indexOf(Baselines.SPAM) : -1;
         this.rows = predictions.size();
@@ -57,7 +57,7 @@ public final class PredictionTable {
         this.articles = numbers.size();
     }
 
-    private void add(int i, Prediction prediction, Function<Example, ?> unit, Map<Object, Integer> numbers) {
+    private void add(int i, Row prediction, Function<Example, ?> unit, Map<Object, Integer> numbers) {
         article[i] = numbers.computeIfAbsent(unit.apply(prediction.example()), first -> numbers.size());
         truth[i] = index(prediction.example().label());
         given[i] = index(prediction.label());

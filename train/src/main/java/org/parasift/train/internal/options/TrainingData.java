@@ -7,6 +7,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.data.CorpusChecks;
 
 /**
  * The labelled data of a training run.
@@ -22,7 +23,7 @@ public record TrainingData(Corpus corpus, Optional<MultiLabelCorpus> multiLabel,
      * @throws InputException if there is only one label, or a row has several
      */
     public static TrainingData of(Corpus corpus, CsvColumns columns) {
-        return new TrainingData(corpus.trainable(), Optional.empty(), columns);
+        return new TrainingData(CorpusChecks.trainable(corpus), Optional.empty(), columns);
     }
 
     /** Describes texts with any number of labels each. */

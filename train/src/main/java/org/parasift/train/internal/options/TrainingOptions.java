@@ -10,6 +10,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.calibration.CalibrationMethod;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.fit.ExtractedRows;
 import org.parasift.train.internal.tuning.LabelOptions;
 
@@ -70,7 +71,8 @@ public record TrainingOptions(
     /** Returns the cross-validation folds. */
     public Split split(Corpus corpus) {
         if (bySite && corpus.examples().stream().allMatch(row -> row.site().isEmpty())) {
-            throw corpus.invalid("no article has a site", "a site column, which --held-out site requires");
+            throw CorpusChecks.invalid(
+                    corpus, "no article has a site", "a site column, which --held-out site requires");
         }
         return bySite ? Split.bySite(corpus, seed) : Split.of(corpus, seed);
     }

@@ -12,6 +12,8 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.html.Html;
 import org.parasift.train.internal.result.ModelSelection;
@@ -53,7 +55,14 @@ public record Report(
                 ReportData.scoresLabels(model, split) ? row -> row : row -> row.decided(labels, policy);
         List<Prediction> decided = predictions.stream().map(scored).toList();
         if (!decided.equals(predictions)) {
-            evaluation = evaluation.with(decided);
+            evaluation = new Evaluation(
+                    Scores.of(evaluation.scores().labels(), decided, 1),
+                    evaluation.articles(),
+                    evaluation.paragraphs(),
+                    decided,
+                    evaluation.leaked(),
+                    evaluation.baselines(),
+                    evaluation.decided());
         }
         predictions = decided;
         findings = findings.relabelled(labels, scored);
@@ -91,7 +100,7 @@ public record Report(
                 .and("summary", new SummarySection(this, existingModel()).view().and("warnings", warnings))
                 .and("fineTuned", selection.filter(ModelSelection::fineTuned).isPresent())
                 .and("trainer", split.isPresent() || selection.isPresent() ? TrainerName.of(model.manifest()) : "")
-                .and("suggestions", corpus.suggestionWarning())
+                .and("suggestions", CorpusChecks.suggestionWarning(corpus))
                 .and("selection", selection.map(of -> new SelectionSection(of, model, corpus.plain()).view()))
                 .and("data", data.data())
                 .and("confusion", data.confusion())
@@ -121,7 +130,7 @@ public record Report(
         corpus.hashes().forEach((file, hash) -> rows.put("SHA-256 of " + file, hash));
         model.manifest().forEach((key, value) -> {
             // The hashes of training articles and texts are not human-readable.
-            boolean isHashes = key.equals(Evaluation.SKETCHES) || key.endsWith(TrainedOn.TEXTS);
+            boolean isHashes = key.equals(TrainedOn.SKETCHES) || key.endsWith(TrainedOn.TEXTS);
             if (!isHashes && !(value.length() == 64 && rows.containsValue(value))) {
                 rows.put(split.isPresent() ? key : "model: " + key, value);
             }

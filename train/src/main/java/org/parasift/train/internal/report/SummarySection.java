@@ -15,8 +15,8 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.PairedComparison;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.html.BarChart;
-import org.parasift.train.internal.metrics.Baselines;
 import org.parasift.train.internal.summary.BaseComparison;
 
 /**
@@ -147,7 +147,7 @@ record SummarySection(ReportData report, Optional<BaseComparison> existing) {
         List<Prediction> rows = report.predictions();
         List<Example> examples = rows.stream().map(Prediction::example).toList();
         List<Prediction> baseline = Objects.requireNonNull(
-                Baselines.predictions(report.labels(), examples).get(best.getKey()));
+                Predictions.ofBaselines(report.labels(), examples).get(best.getKey()));
         PairedComparison paired =
                 PairedComparison.of(report.labels(), baseline, rows, SamplingUnits.of(report.corpus()), 1);
         return view.and("comparison", verdict(paired.isClear() && paired.f1().value() > 0 == own > other, own, other));

@@ -21,6 +21,8 @@ import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.fit.TribuoFit;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.StartingModel;
@@ -85,7 +87,7 @@ public sealed interface Outcome {
             if (manifest.containsKey("base")) {
                 // The sketches of the base model's thousands of articles stay in the model file.
                 manifest.put(
-                        Evaluation.SKETCHES, Sketches.of(corpus().articles()).toString());
+                        TrainedOn.SKETCHES, Sketches.of(corpus().articles()).toString());
             }
             TrainingOutput files = TrainingOutput.of(file);
             files.write(readers, out -> ModelFile.write(model(), out), manifest, metrics());
@@ -180,7 +182,7 @@ public sealed interface Outcome {
                     readers,
                     classifier::write,
                     new TreeMap<>(classifier.manifest()),
-                    TrainingOutput.withSplit(scores().toJson(), split));
+                    TrainingOutput.withSplit(ScoresJson.of(scores()), split));
             return files;
         }
     }

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
@@ -100,8 +100,7 @@ public record ScoredModel(
 
     /** Returns a copy whose evaluation also scores what cleaning removes. */
     public ScoredModel withRemovals() {
-        return new ScoredModel(
-                split, evaluation.withDecisions(predictions, model.policy()), predictions, model, warnings);
+        return new ScoredModel(split, evaluation.withDecisions(model.policy()), predictions, model, warnings);
     }
 
     /** Returns the copy that a run ends with: it remembers the columns of its data, and warns about poor scores. */
@@ -130,7 +129,7 @@ public record ScoredModel(
         scores.perLabel().forEach((label, of) -> {
             if (of.support() > 0 && of.recall() < 0.5) {
                 long found = Math.round(of.recall() * of.support());
-                missed.add(InputException.quote(label) + " (finds " + found + " of " + of.support() + ")");
+                missed.add(MalformedDataException.quote(label) + " (finds " + found + " of " + of.support() + ")");
             }
         });
         if (missed.isEmpty()) {

@@ -35,7 +35,7 @@ public final class TrainingManifest {
         SortedMap<String, String> manifest = ofRun(corpus, split, recipe, trainer, seed);
         manifest.put(LABELS, String.join(", ", corpus.labels()));
         if (!corpus.plain()) {
-            manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());
+            manifest.put(TrainedOn.SKETCHES, Sketches.of(corpus.articles()).toString());
         }
         manifest.putAll(ofScores(evaluation.scores()));
         return manifest;

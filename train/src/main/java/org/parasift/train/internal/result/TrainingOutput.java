@@ -17,6 +17,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.eval.ScoresJson;
 
 /** The files of a training run. The manifest and metrics are named after the model, so that models can share a folder. */
 public record TrainingOutput(Path model, Path manifest, Path metrics) {
@@ -98,7 +99,7 @@ public record TrainingOutput(Path model, Path manifest, Path metrics) {
 
     /** Converts held-out scores to the contents of the metrics file. */
     public static ObjectNode metrics(Evaluation evaluation, Split split) {
-        return withSplit(evaluation.toJson(), split);
+        return withSplit(ScoresJson.of(evaluation), split);
     }
 
     /** Adds a description of the folds to metrics. */

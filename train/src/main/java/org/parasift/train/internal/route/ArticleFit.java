@@ -12,6 +12,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.eval.CrossValidator;
 import org.parasift.train.internal.eval.CrossValidator.Fold;
 import org.parasift.train.internal.finetune.FineTuner;
@@ -43,7 +44,7 @@ final class ArticleFit {
         this.corpus = corpus;
         this.seed = seed;
         this.tuner = new FineTuner(base.model(), seed);
-        this.known = new LinkedHashSet<>(Evaluation.leaked(ParagraphClassifier.of(base.model()), corpus));
+        this.known = new LinkedHashSet<>(TrainedOn.leaked(ParagraphClassifier.of(base.model()), corpus));
         this.knowsAllArticles = corpus.counted().stream().allMatch(this::isKnown);
         this.model = tuner.fit(corpus, leftOut::add);
     }

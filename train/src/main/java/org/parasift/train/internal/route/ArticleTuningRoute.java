@@ -11,6 +11,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.data.SamplingUnits;
 import org.parasift.train.internal.eval.CrossValidator.Fold;
+import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.options.Candidate;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
@@ -138,7 +139,7 @@ final class ArticleTuningRoute implements Route {
         ObjectNode json = chosen.metrics();
         substitute.ifPresent(scratch -> {
             json.remove("decisions");
-            json.setAll(data.named(scratch).evaluation().toJson());
+            json.setAll(ScoresJson.of(data.named(scratch).evaluation()));
         });
         json.put("scoresOf", substitute.isPresent() ? ModelSelection.FROM_SCRATCH : selection.chosen());
         selection.writeTo(json.putObject("selection"));

@@ -14,6 +14,7 @@ import org.parasift.classify.internal.parts.multilabel.LabelWeights;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
@@ -22,6 +23,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.calibration.MultiLabelCalibration;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.eval.Interrupts;
 import org.parasift.train.internal.fit.BinaryRelevance;
@@ -113,14 +115,15 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         Corpus texts = corpus.texts();
         int labels = corpus.labels().size();
         if (labels == 0) {
-            throw texts.invalid("no text has a label", "at least one; see --label-column");
+            throw CorpusChecks.invalid(texts, "no text has a label", "at least one; see --label-column");
         }
         if (labels > SparseWeights.MAX_LABELS) {
-            throw texts.invalid(labels + " labels", "at most " + SparseWeights.MAX_LABELS + "; see --label-column");
+            throw CorpusChecks.invalid(
+                    texts, labels + " labels", "at most " + SparseWeights.MAX_LABELS + "; see --label-column");
         }
         Split split = Split.byText(withUniformCells(), corpus.size() > ENOUGH_FOR_THREE_FOLDS ? 3 : 5, options.seed());
         if (split.folds() < 2) {
-            throw texts.invalid("only one text and its near-duplicates", "two or more different texts");
+            throw CorpusChecks.invalid(texts, "only one text and its near-duplicates", "two or more different texts");
         }
         return split;
     }
@@ -179,13 +182,13 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
                 .mapToObj(corpus.labels()::get)
                 .toList();
         if (!rare.isEmpty()) {
-            warnings.add(rare.size() + " of " + support.length + " labels, such as " + InputException.quote(rare.get(0))
-                    + ", have fewer than " + FEW_TEXTS + " texts.");
+            warnings.add(rare.size() + " of " + support.length + " labels, such as "
+                    + MalformedDataException.quote(rare.get(0)) + ", have fewer than " + FEW_TEXTS + " texts.");
         }
         corpus.labels().stream()
                 .filter(label -> label.contains(MultiLabelCorpus.SEPARATOR))
                 .findFirst()
-                .ifPresent(label -> warnings.add("the label " + InputException.quote(label)
+                .ifPresent(label -> warnings.add("the label " + MalformedDataException.quote(label)
                         + " contains ';', so use --label-separator or JSON output with predict."));
         warnings.addAll(ScoredModel.dataWarnings(corpus.texts()));
         return warnings;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
 import org.parasift.train.internal.tuning.CleaningLabels;
@@ -65,7 +66,8 @@ public final class Routes {
             return corpus.plain() ? new TextTuningRoute(tuning, options) : new ArticleTuningRoute(tuning, options);
         }
         if (forTuning.isPresent()) {
-            throw corpus.invalid(
+            throw CorpusChecks.invalid(
+                    corpus,
                     (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
                     "the labels on-topic and spam, which " + forTuning.get()
                             + " requires, or two others and --drop-label");
@@ -87,10 +89,10 @@ public final class Routes {
                         !labels.isEmpty() && labels.stream().allMatch(label -> counts.getOrDefault(label, 0L) == 1))
                 .count();
         if (alone >= MANY_UNIQUE_LABELS && 2 * alone > rows.size()) {
-            throw data.corpus()
-                    .invalid(
-                            counts.size() + " labels for " + rows.size() + " rows, as in a column of ids",
-                            "several rows per label; see --label-column and --text-column, or --anyway");
+            throw CorpusChecks.invalid(
+                    data.corpus(),
+                    counts.size() + " labels for " + rows.size() + " rows, as in a column of ids",
+                    "several rows per label; see --label-column and --text-column, or --anyway");
         }
     }
 

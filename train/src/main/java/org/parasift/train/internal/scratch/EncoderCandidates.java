@@ -13,8 +13,8 @@ import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
-import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.fit.TribuoTrainers;
 import org.parasift.train.internal.options.Candidate;
 
 /** Lists the settings that a run with a sentence encoder compares: the encoder with words, alone, and then the usual ones. */
@@ -69,7 +69,7 @@ final class EncoderCandidates {
 
     private static TrainerSpec trainer(int cost, long rows) {
         return rows <= MAX_TRIBUO_ROWS
-                ? new TrainerSpec.Configured(TrainerConfig.logisticRegression(cost))
+                ? new TrainerSpec.Configured(TribuoTrainers.logisticRegression(cost))
                 : TrainerSpec.parse("liblinear(cost=" + cost + ")");
     }
 }

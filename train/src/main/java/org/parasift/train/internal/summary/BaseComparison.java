@@ -5,10 +5,11 @@ import java.util.Optional;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.internal.data.TrainedOn;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.result.ModelSelection;
 import org.parasift.train.internal.tuning.CleaningLabels;
 
@@ -64,7 +65,7 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
         SpamScores trained = SpamScores.of(heldOut);
         SpamScores filtered = score(builtIn, corpus);
         SpamScores anyTopic = corpus.plain() ? filtered : score(builtIn.anyTopic(), corpus);
-        int known = Evaluation.leaked(builtIn, corpus).size();
+        int known = TrainedOn.leaked(builtIn, corpus).size();
         return Optional.of(
                 anyTopic.f1() > filtered.f1()
                         ? new BaseComparison(BUILT_IN + " --any-topic", anyTopic, trained, known)
@@ -82,8 +83,8 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
     private static SpamScores score(ParagraphClassifier classifier, Corpus corpus) {
         List<String> labels = corpus.labels();
         List<Prediction> predictions = corpus.plain()
-                ? Evaluation.predictions(classifier, labels, corpus.counted())
-                : Evaluation.decisions(classifier, labels, corpus.counted());
+                ? Prediction.of(classifier, labels, corpus.counted())
+                : Predictions.decisions(classifier, labels, corpus.counted());
         return SpamScores.of(Scores.of(labels, predictions, 1, Intervals.NONE));
     }
 }

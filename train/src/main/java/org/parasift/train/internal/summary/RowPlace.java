@@ -1,8 +1,8 @@
 package org.parasift.train.internal.summary;
 
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
 
 /** Says where a labelled row is. */
 public final class RowPlace {
@@ -20,6 +20,6 @@ public final class RowPlace {
 
     /** Returns the start of the text, on one line and in quotation marks. */
     public static String text(Example row) {
-        return InputException.quote(row.text().replaceAll("\\s+", " "));
+        return MalformedDataException.quote(row.text().replaceAll("\\s+", " "));
     }
 }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.text.Article;
-import org.parasift.train.corpus.InputException;
 
 /**
  * MinHash sketches of a model's training articles, stored in its manifest so that evaluations can exclude them.
@@ -120,7 +120,7 @@ public final class Sketches {
             int space = line.lastIndexOf(' ');
             byte[] bytes = space < 0 ? new byte[1] : Base64.getDecoder().decode(line.substring(space + 1));
             if (bytes.length % 4 != 0 || bytes.length > 4 * SIZE) {
-                throw new IllegalArgumentException("sketch " + InputException.quote(line));
+                throw new IllegalArgumentException("sketch " + MalformedDataException.quote(line));
             }
             int[] hashes = new int[bytes.length / 4];
             ByteBuffer.wrap(bytes).asIntBuffer().get(hashes);

@@ -10,8 +10,8 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
 
 /** Compares what a model removes with the labels that it was trained on, and explains the labels that it does not follow. */
 public final class LabelAgreement {
@@ -131,7 +131,7 @@ public final class LabelAgreement {
         Example example = misses.get(0).row;
         return (misses.size() == 1 ? "1 label " : misses.size() + " labels ") + cause.description
                 + (misses.size() == 1 ? ": article " : ", such as article ")
-                + InputException.quote(example.article().id()) + ", paragraph " + example.paragraph() + ", "
-                + InputException.quote(example.text());
+                + MalformedDataException.quote(example.article().id()) + ", paragraph " + example.paragraph() + ", "
+                + MalformedDataException.quote(example.text());
     }
 }

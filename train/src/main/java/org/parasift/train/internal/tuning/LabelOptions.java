@@ -2,7 +2,7 @@ package org.parasift.train.internal.tuning;
 
 import java.util.List;
 import java.util.Map;
-import org.parasift.train.corpus.InputException;
+import org.parasift.io.internal.data.MalformedDataException;
 
 /**
  * Says how a trained model is to use its labels.
@@ -54,9 +54,9 @@ public record LabelOptions(boolean choosesThresholds, List<String> dropLabels) {
         return labels.stream()
                 .filter(label -> withoutZeroFraction(label).equalsIgnoreCase(withoutZeroFraction(name)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        option + " " + InputException.quote(name) + " (expected one of " + String.join(", ", labels)
-                                + (option.startsWith("--") ? "; repeat the option for several)" : ")")));
+                .orElseThrow(() -> new IllegalArgumentException(option + " " + MalformedDataException.quote(name)
+                        + " (expected one of " + String.join(", ", labels)
+                        + (option.startsWith("--") ? "; repeat the option for several)" : ")")));
     }
 
     /** pandas writes a column of integers as floats if it has gaps. */

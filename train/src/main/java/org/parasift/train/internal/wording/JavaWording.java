@@ -20,13 +20,28 @@ public final class JavaWording {
                     "--text-column ([0-9]+) --label-column ([0-9]+|N)",
                     "CsvColumns.USUAL.withText(\"$1\").withLabel(\"$2\")"),
             new Rule("--text-(column|field)", "CsvColumns.withText"),
+            new Rule("--article-column (?:'([^']*)'|\"\")", "CsvColumns.withArticle(\"$1\")"),
+            new Rule("--article-column", "CsvColumns.withArticle"),
+            new Rule("--paragraph-column", "CsvColumns.withParagraph"),
+            new Rule("--kind-column", "CsvColumns.withKind"),
+            new Rule("--sure-column", "CsvColumns.withSure"),
+            new Rule("--site-column", "CsvColumns.withSite"),
+            new Rule("--encoding windows-1252", "CorpusOptions.withEncoding(Charset.forName(\"windows-1252\"))"),
+            new Rule("--encoding", "CorpusOptions.withEncoding"),
+            new Rule("--lenient", "CorpusOptions.withLenient"),
+            new Rule("--na-is-label", "CorpusOptions.withNaAsLabel"),
+            new Rule("--largest-record", "CorpusOptions.largest"),
             new Rule("--label-column", "CsvColumns.withLabel"),
             // Advice that a program cannot follow.
             new Rule(" \\(--strict refuses such (rows|files)\\)|, --strict refuses such rows", ""),
+            new Rule("; see --largest-ratio", ""),
             new Rule(", and see --label-separator", ""),
             new Rule(
                     ", so use --label-separator or JSON output with predict",
-                    ", which parasift predict writes between labels"));
+                    ", which parasift predict writes between labels"),
+            // An argument in Java.
+            new Rule("that --label-separator names", "given to MultiLabelCorpus.read"),
+            new Rule("--label-separator", "the separator of MultiLabelCorpus.read"));
 
     private JavaWording() {}
 

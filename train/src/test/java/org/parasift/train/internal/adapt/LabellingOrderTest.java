@@ -15,7 +15,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Sketches;
 
 class LabellingOrderTest {
@@ -105,7 +105,7 @@ class LabellingOrderTest {
         assertThat(LabellingOrder.of(ParagraphClassifier.of(model), articles, Set.of()))
                 .containsExactly(1, 0);
         Model trained = model.withManifest(
-                Map.of(Evaluation.SKETCHES, Sketches.of(List.of(known)).toString()));
+                Map.of(TrainedOn.SKETCHES, Sketches.of(List.of(known)).toString()));
         assertThat(LabellingOrder.of(ParagraphClassifier.of(trained), articles, Set.of()))
                 .containsExactly(0, 1);
     }

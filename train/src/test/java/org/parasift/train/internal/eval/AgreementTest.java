@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
@@ -22,7 +24,10 @@ class AgreementTest {
             csv.append("a" + i / 5 + "," + i % 5 + "," + (Character.toLowerCase(label) == 's' ? "spam" : "on-topic")
                     + "," + (Character.isUpperCase(label) ? "no" : "yes") + ",text " + i + "\n");
         }
-        return CorpusReader.read(csv.toString().getBytes(StandardCharsets.UTF_8), name, CsvColumns.USUAL, false);
+        return CorpusReader.read(
+                new ByteArrayInputStream(csv.toString().getBytes(StandardCharsets.UTF_8)),
+                name,
+                CorpusOptions.of(CsvColumns.USUAL));
     }
 
     @Test
@@ -73,10 +78,10 @@ class AgreementTest {
     void otherTextsUnderTheSameNamesAreRefused() throws IOException {
         Corpus one = corpus("one.csv", "sssoo");
         Corpus longer = CorpusReader.read(
-                "article,paragraph,label,text\na0,0,spam,text 0\na0,1,spam,another\n".getBytes(StandardCharsets.UTF_8),
+                new ByteArrayInputStream("article,paragraph,label,text\na0,0,spam,text 0\na0,1,spam,another\n"
+                        .getBytes(StandardCharsets.UTF_8)),
                 "longer.csv",
-                CsvColumns.USUAL,
-                false);
+                CorpusOptions.of(CsvColumns.USUAL));
         assertThatThrownBy(() -> Agreement.of(one, longer, 1))
                 .isInstanceOf(InputException.class)
                 .hasMessage(

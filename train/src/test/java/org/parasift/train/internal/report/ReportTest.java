@@ -147,7 +147,7 @@ class ReportTest {
         ParagraphClassifier classifier = ParagraphClassifier.of(model.model());
         Evaluation evaluation = Evaluation.of(classifier, corpus);
         List<Prediction> predictions =
-                Evaluation.predictions(classifier, evaluation.scores().labels(), corpus.counted());
+                Prediction.of(classifier, evaluation.scores().labels(), corpus.counted());
         Findings findings = new Findings();
         findings.add(Optional.of(model.model()), predictions);
         String html = new Report(
@@ -313,7 +313,7 @@ class ReportTest {
     private static Report evaluated(Model model) throws IOException {
         Corpus corpus = CorpusReader.readSeeds(SEEDS);
         ParagraphClassifier classifier = ParagraphClassifier.of(model);
-        List<Prediction> predictions = Evaluation.predictions(classifier, model.labels(), corpus.counted());
+        List<Prediction> predictions = Prediction.of(classifier, model.labels(), corpus.counted());
         Findings findings = new Findings();
         findings.add(Optional.of(model), predictions);
         return new Report(

@@ -37,7 +37,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.finetune.FineTuner;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.StartingModel;
@@ -263,7 +263,7 @@ class ArticleTuningRouteTest {
         assertThat(partly.warnings()).anyMatch(text -> text.startsWith("3 of 7 articles trained"));
         Model twice = partly.model();
         assertThat(kept(twice, POLITICS)).isEqualTo(2);
-        assertThat(Evaluation.leaked(ParagraphClassifier.of(twice), corpus(labelled(POLITICS, 0, 12, true))))
+        assertThat(TrainedOn.leaked(ParagraphClassifier.of(twice), corpus(labelled(POLITICS, 0, 12, true))))
                 .hasSize(9);
 
         Outcome.FineTuning none = run(once, corpus(labelled(POLITICS, 0, 5, true)));

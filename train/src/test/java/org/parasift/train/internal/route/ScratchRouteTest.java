@@ -28,6 +28,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.eval.ScoresJson;
 import org.parasift.train.internal.options.Progress;
 import org.parasift.train.internal.options.TrainingData;
 import org.parasift.train.internal.options.TrainingOptions;
@@ -126,7 +127,7 @@ class ScratchRouteTest {
         assertThat(result.evaluation().scores().labels()).containsExactly("sport", "tech", "world");
         assertThat(result.evaluation().scores().accuracy()).isEqualTo(1);
         assertThat(result.warnings()).singleElement().asString().startsWith("90 texts are too few");
-        Evaluation again = Evaluation.of(reloaded(result), CorpusReader.read(csv, columns, false));
+        Evaluation again = Evaluation.of(reloaded(result), CorpusReader.readCsv(csv, columns));
         assertThat(again.scores().accuracy()).isEqualTo(1);
         Outcome.SingleLabel compact = Runs.train(data, options.maxFeatures(20), Progress.NONE);
         assertThat(ModelImpl.of(compact.model()).size()).isEqualTo(20);
@@ -159,7 +160,7 @@ class ScratchRouteTest {
         assertThat(evaluation.scored()).isEqualTo(2);
         assertThat(evaluation.paragraphs()).isEqualTo(3);
         assertThat(evaluation.onTrainingData()).isFalse();
-        assertThat(evaluation.toJson().get("leaked").get("count").asInt()).isEqualTo(1);
+        assertThat(ScoresJson.of(evaluation).get("leaked").get("count").asInt()).isEqualTo(1);
     }
 
     @Test
@@ -169,8 +170,7 @@ class ScratchRouteTest {
         assertThat(evaluation.onTrainingData()).isTrue();
         assertThat(evaluation.leaked()).hasSize(5);
         assertThat(evaluation.scored()).isEqualTo(99);
-        Evaluation quick = Evaluation.judged(reloaded(result), CorpusReader.readSeeds(SEEDS), Intervals.OF_COUNTS)
-                .evaluation();
+        Evaluation quick = Evaluation.of(reloaded(result), CorpusReader.readSeeds(SEEDS), Intervals.OF_COUNTS);
         assertThat(quick.scores())
                 .usingRecursiveComparison()
                 .ignoringFields("intervals")
@@ -261,7 +261,7 @@ class ScratchRouteTest {
         assertThatThrownBy(() -> Runs.save(Runs.fromScratch(csv), folder.resolve("m.psm")))
                 .isInstanceOf(InputException.class)
                 .hasMessage(csv + ":4: several labels for one text, 'world, sport' (expected one label; to allow"
-                        + " several, train with --multi-label)");
+                        + " several, train with Training.ofMultiLabel)");
     }
 
     @Test

@@ -1,0 +1,99 @@
+package org.parasift.train.internal.data;
+
+import static org.parasift.io.internal.data.MalformedDataException.quote;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.text.SeveralLabels;
+
+/** Checks that a corpus suits the work that it was read for. */
+public final class CorpusChecks {
+    private CorpusChecks() {}
+
+    /** Returns the corpus, or throws {@link InputException} if it has fewer than two labels or a row with several. */
+    public static Corpus trainable(Corpus corpus) {
+        rejectSeveralLabels(corpus, Set.of());
+        List<String> labels = corpus.labels();
+        if (labels.size() < 2) {
+            String otherwise = labels.size() == 1 && corpus.notices().skipped().containsKey("no label")
+                    ? "fill the empty cells with a second label, or see --multi-label and --label-column"
+                    : "see --label-column";
+            String advice = labels.equals(List.of("spam")) && !corpus.plain()
+                    ? "also label the story paragraphs, as on-topic"
+                    : otherwise;
+            throw invalid(
+                    corpus,
+                    labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),
+                    "rows of two or more labels; " + advice);
+        }
+        return corpus;
+    }
+
+    /**
+     * Checks that every label is among a model's {@code known} labels.
+     *
+     * @param model the model's name in the message
+     * @param consequence text to append to the message
+     * @throws InputException if a row has an unknown label or several labels
+     */
+    public static void requireLabels(Corpus corpus, Collection<String> known, String model, String consequence) {
+        rejectSeveralLabels(corpus, known);
+        for (Example row : corpus.counted()) {
+            if (!known.contains(row.label())) {
+                throw new InputException(
+                        corpus.file(),
+                        row.line(),
+                        "label " + quote(row.label()),
+                        "a label of " + model + ": " + String.join(", ", known) + consequence);
+            }
+        }
+    }
+
+    /** Throws {@link InputException} if the rows are standalone texts rather than paragraphs of articles. */
+    public static void requireArticles(Corpus corpus) {
+        if (corpus.plain()) {
+            throw invalid(corpus, "standalone texts", "articles, with the columns article, paragraph, label and text");
+        }
+    }
+
+    /** Returns a warning if any labels are accepted suggestions of the labelling page. */
+    public static Optional<String> suggestionWarning(Corpus corpus) {
+        List<Example> rows = corpus.counted();
+        long accepted = rows.stream().filter(row -> row.metadata().accepted()).count();
+        return accepted == 0
+                ? Optional.empty()
+                : Optional.of(
+                        accepted + " of " + rows.size() + " labels are accepted model suggestions, so scores on them"
+                                + " are not an independent test (label a test set with 'parasift label --blind')");
+    }
+
+    /** Creates the exception for a problem with the data as a whole. */
+    public static InputException invalid(Corpus corpus, String found, String expected) {
+        return new InputException(corpus.file(), 0, found, expected);
+    }
+
+    /** Rejects the first row that has several labels, unless a model knows the combination as one. */
+    private static void rejectSeveralLabels(Corpus corpus, Collection<String> known) {
+        Set<String> checked = new HashSet<>(known);
+        Predicate<String> several = SeveralLabels.among(Stream.concat(corpus.labels().stream(), known.stream())
+                .distinct()
+                .toList());
+        for (Example row : corpus.counted()) {
+            if (checked.add(row.label()) && several.test(row.label())) {
+                throw new InputException(
+                        corpus.file(),
+                        row.line(),
+                        "several labels for one text, " + quote(row.label()),
+                        "one label; to allow several, train with --multi-label");
+            }
+        }
+    }
+}

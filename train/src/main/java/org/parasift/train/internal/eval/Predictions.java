@@ -1,0 +1,92 @@
+package org.parasift.train.internal.eval;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.parasift.classify.Decision;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.metrics.Baselines;
+import org.parasift.train.internal.metrics.ConfusionMatrix;
+import org.parasift.train.internal.metrics.PredictionTable;
+import org.parasift.train.internal.metrics.WeightedMetrics;
+
+/** Creates and converts lists of predictions. */
+public final class Predictions {
+    private Predictions() {}
+
+    /** Classifies rows like {@link Prediction#of}, but predicts {@code spam} exactly for the rows that cleaning drops. */
+    public static List<Prediction> decisions(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
+        return Prediction.of(classifier, labels, rows).stream()
+                .map(row -> row.decided(labels, classifier.model().policy()))
+                .toList();
+    }
+
+    /**
+     * Returns a model's predictions with {@link Prediction#droppable} valid at lower thresholds too. The classifier
+     * reports a protective rule only if it changed the decision, so the rows are classified again with a threshold of
+     * 0.
+     */
+    public static List<Prediction> forAnyThreshold(Model model, List<Prediction> predictions) {
+        Model dropsAll = model.withPolicy(new DecisionPolicy(model.policy().dropLabel(), 0, 0));
+        List<Prediction> atZero =
+                Prediction.of(ParagraphClassifier.of(dropsAll), model.labels(), examples(predictions));
+        List<Prediction> merged = new ArrayList<>();
+        for (Prediction row : predictions) {
+            boolean dropped = row.decision(model.labels(), model.policy()) == Decision.DROP;
+            Decision harshest =
+                    dropped ? Decision.DROP : atZero.get(merged.size()).harshest();
+            merged.add(new Prediction(row.example(), row.label(), row.probabilities(), row.mildest(), harshest));
+        }
+        return merged;
+    }
+
+    /** Returns the predictions of each applicable baseline, by name. */
+    public static Map<String, List<Prediction>> ofBaselines(List<String> labels, List<Example> rows) {
+        Map<String, List<Prediction>> all = new TreeMap<>();
+        Baselines.applicable(labels, rows)
+                .forEach((name, rule) -> all.put(name, Prediction.ofRule(labels, rows, rule)));
+        return all;
+    }
+
+    /**
+     * Returns the values whose mean is the {@linkplain Scores#averagePrecision() average precision}, by label.
+     *
+     * @param labels all labels, sorted, in the order of the probabilities
+     */
+    public static SortedMap<String, Double> averagePrecisions(List<String> labels, List<Prediction> predictions) {
+        PredictionTable rows = table(labels, predictions);
+        WeightedMetrics figures = new WeightedMetrics(rows);
+        double[] once = figures.once();
+        ConfusionMatrix confusion = figures.confusion(once);
+        SortedMap<String, Double> byLabel = new TreeMap<>();
+        for (int l = 0; l < labels.size(); l++) {
+            if (confusion.support(l) > 0 && (rows.spam < 0 || l == rows.spam)) {
+                byLabel.put(labels.get(l), figures.averagePrecision(l, once, confusion));
+            }
+        }
+        return byLabel;
+    }
+
+    static List<Example> examples(List<Prediction> predictions) {
+        return predictions.stream().map(Prediction::example).toList();
+    }
+
+    /** Returns a table whose sampling units are the articles. */
+    static PredictionTable table(List<String> labels, List<Prediction> predictions) {
+        return table(labels, predictions, row -> row.article().id());
+    }
+
+    static PredictionTable table(List<String> labels, List<Prediction> predictions, Function<Example, ?> unit) {
+        List<PredictionTable.Row> rows = predictions.stream()
+                .map(row -> new PredictionTable.Row(row.example(), row.label(), row.probabilities(), row.droppable()))
+                .toList();
+        return new PredictionTable(labels, rows, unit);
+    }
+}
