@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.parasift.train.internal.wording.JavaWording;
 import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.wording.JavaWording;
 
 public class CorpusReaderTest {
     public static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
@@ -305,7 +305,8 @@ public class CorpusReaderTest {
         Files.write(file, "label,text\na,caf\u0081\nb,ok\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> CorpusReader.readCsv(file, CsvColumns.USUAL))
                 .isInstanceOf(InputException.class)
-                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; " + JavaWording.of(TextDecoder.ADVICE) + ")");
+                .hasMessage(file + ":2: byte 0x81 at offset 16 (expected UTF-8; " + JavaWording.of(TextDecoder.ADVICE)
+                        + ")");
         Corpus corpus =
                 CorpusReader.read(file, CorpusOptions.of(CsvColumns.USUAL).withLenient(true));
         assertThat(corpus.replaced()).isEqualTo(1);
