@@ -861,13 +861,11 @@
               <doclint>none</doclint>
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>
-              <!-- The "Use" pages would list hidden types. -->
               <use>false</use>
               <doctitle>${project.artifactId} ${project.version}</doctitle>
               <windowtitle>${project.artifactId} ${project.version}</windowtitle>
               <bottom>Licensed under the Apache License, Version 2.0.</bottom>
-              <!-- The subpackages of features are internal, but keep the names that they were released with. -->
-              <excludePackageNames>*.internal,*.internal.*,org.parasift.features.*</excludePackageNames>
+              <excludePackageNames>*.internal,*.internal.*</excludePackageNames>
               <!-- Uses the class path. As a module, a jar would list the internal packages that it exports to the other jars,
                    and Java cannot derive a module name for the XGBoost jar. -->
               <legacyMode>true</legacyMode>

@@ -7,22 +7,27 @@ module org.parasift.classify {
 
     // These packages serve Parasift's other jars and may change in any release. The exports are unqualified because
     // those jars may be on the class path, which a qualified export cannot name.
-    exports org.parasift.classify.internal.duplicate;
     exports org.parasift.classify.internal.file;
     exports org.parasift.classify.internal.format;
-    exports org.parasift.classify.internal.html;
-    exports org.parasift.classify.internal.language;
-    exports org.parasift.classify.internal.legacy.pieces;
-    exports org.parasift.classify.internal.markup;
-    exports org.parasift.classify.internal.multilabel;
-    exports org.parasift.classify.internal.network;
-    exports org.parasift.classify.internal.segmenter;
-    exports org.parasift.classify.internal.settings;
-    exports org.parasift.classify.internal.template;
+    exports org.parasift.classify.internal.math.tree;
+    exports org.parasift.classify.internal.math.weights;
+    exports org.parasift.classify.internal.model;
+    exports org.parasift.classify.internal.parts.language;
+    exports org.parasift.classify.internal.parts.markup;
+    exports org.parasift.classify.internal.parts.multilabel;
+    exports org.parasift.classify.internal.parts.network;
+    exports org.parasift.classify.internal.parts.segmenter;
+    exports org.parasift.classify.internal.parts.segmenter.pieces;
+    exports org.parasift.classify.internal.parts.settings;
+    exports org.parasift.classify.internal.parts.template;
+    exports org.parasift.classify.internal.parts.topic;
+    exports org.parasift.classify.internal.parts.unrelated;
     exports org.parasift.classify.internal.text;
-    exports org.parasift.classify.internal.topic;
-    exports org.parasift.classify.internal.unrelated;
-    exports org.parasift.classify.internal.weights;
+    exports org.parasift.classify.internal.text.duplicate;
+    exports org.parasift.classify.internal.text.export;
+    exports org.parasift.classify.internal.text.html;
+    exports org.parasift.classify.internal.text.lines;
+    exports org.parasift.classify.internal.text.site;
 
-    uses org.parasift.classify.internal.html.HtmlParser;
+    uses org.parasift.classify.internal.text.html.HtmlParser;
 }

@@ -4,4 +4,9 @@ module org.parasift.core {
 
     exports org.parasift.text;
     exports org.parasift.token;
+
+    // These packages serve Parasift's other jars and may change in any release. The exports are unqualified because
+    // those jars may be on the class path, which a qualified export cannot name.
+    exports org.parasift.text.internal;
+    exports org.parasift.token.internal;
 }
