@@ -4,11 +4,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.classify.internal.text.export.ArticleIds;
@@ -39,29 +40,15 @@ import org.parasift.text.ParagraphSplitter;
  */
 public final class ArticleCleaner {
     private final ParagraphClassifier classifier;
-    private final PhraseRules rules;
-    private final double keepAtLeast;
-    private final boolean wholeLines;
+    private final CleaningRules rules;
+    private final String title;
+    private final Supplier<String> site;
 
-    /** Tests whether an article with a given title and fields is exempt from the topic filter. */
-    private final BiPredicate<Article, String> exempt;
-
-    private ArticleCleaner(
-            ParagraphClassifier classifier,
-            PhraseRules rules,
-            double keepAtLeast,
-            BiPredicate<Article, String> exempt,
-            boolean wholeLines) {
-        Model model = classifier.model();
-        DropLabelRequirement.refusal(model.manifest(), model.labels(), "call Model.withDropLabels(List.of(\"spam\"))")
-                .ifPresent(message -> {
-                    throw new IllegalArgumentException(message);
-                });
-        this.wholeLines = wholeLines;
-        this.exempt = exempt;
+    private ArticleCleaner(ParagraphClassifier classifier, CleaningRules rules, String title, Supplier<String> site) {
         this.classifier = classifier;
         this.rules = rules;
-        this.keepAtLeast = keepAtLeast;
+        this.title = title;
+        this.site = site;
     }
 
     /**
@@ -83,12 +70,20 @@ public final class ArticleCleaner {
      *     {@link Model#withDropLabels} has named the label to remove
      */
     public static ArticleCleaner of(ParagraphClassifier classifier) {
-        return new ArticleCleaner(
-                Objects.requireNonNull(classifier, "classifier"),
-                PhraseRules.NONE,
-                0,
-                (article, header) -> false,
-                false);
+        return new ArticleCleaner(requireCleaning(classifier), CleaningRules.NONE, "", () -> "");
+    }
+
+    private static ParagraphClassifier requireCleaning(ParagraphClassifier classifier) {
+        Model model = Objects.requireNonNull(classifier, "classifier").model();
+        DropLabelRequirement.refusal(
+                        model.manifest(),
+                        model.labels(),
+                        "call Training.of(data).dropLabels(\"spam\").run()",
+                        "call Model.withDropLabels(List.of(\"spam\"))")
+                .ifPresent(message -> {
+                    throw new IllegalArgumentException(message);
+                });
+        return classifier;
     }
 
     /**
@@ -112,19 +107,7 @@ public final class ArticleCleaner {
      * @return the cleaned text, the removed spans and the outcome
      */
     public CleanedArticle clean(Article article) {
-        Article body = classifier.body(article);
-        String fields = classifier.exportedHeader(article).fields();
-        boolean rescued = exempt.test(article, classifier.settings().title() + "\n" + fields);
-        ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
-        ArticleAnalysis analysis = own.analyze(body, wholeLines);
-        List<String> dropLabels =
-                ModelImpl.of(own.model()).labelRules().dropLabels(own.model().policy());
-        Predictions ofBody = Predictions.of(analysis, body, rules, dropLabels);
-        Predictions predictions = own.export(article)
-                .map(text -> new FieldRules(text, rules, dropLabels)
-                        .applyTo(text.predictions(ofBody, own.model(), !wholeLines)))
-                .orElse(ofBody);
-        return new CleanedArticle(article, own, analysis, predictions, rules, keepAtLeast, rescued);
+        return clean(withTitleAndSite(article));
     }
 
     /**
@@ -135,47 +118,54 @@ public final class ArticleCleaner {
      * @return the cleaned text, the removed spans and the outcome; offsets refer to {@link WebPage#article()}
      */
     public CleanedArticle clean(WebPage page) {
-        return with(own -> own.forPage(page)).clean(page.article());
+        return clean(withTitleAndSite(page.article()).withPage(page));
+    }
+
+    /**
+     * Cleans an article with its own title and site, in place of those from {@link #withTitle} and {@link #forSite}. A
+     * {@link WebPage} is cleaned as by {@link #clean(WebPage)}.
+     *
+     * @param input the article
+     * @return the cleaned text, the removed spans and the outcome
+     */
+    public CleanedArticle clean(ArticleInput input) {
+        return input instanceof WebPage page
+                ? clean(page)
+                : rules.clean(classifier.delegate().score(input));
+    }
+
+    private ArticleContext withTitleAndSite(Article article) {
+        return ArticleContext.of(article).withTitle(() -> title).withSite(site);
     }
 
     /** {@return a cleaner that removes only complete lines, and never a {@linkplain CleanedArticle#segments() segment} of one} */
     public ArticleCleaner wholeLines() {
-        return new ArticleCleaner(classifier, rules, keepAtLeast, exempt, true);
+        return with(rules.inWholeLines());
     }
 
     /** {@return a cleaner that also removes the headline, standfirst and captions of web pages} */
     public ArticleCleaner bodyOnly() {
-        return with(ParagraphClassifier::bodyOnly);
+        return with(classifier.delegate().with(classifier.delegate().markup().withBodyOnly()));
     }
 
     /** {@return a cleaner that keeps plain text in other languages whole, and does not check the topic in them} */
     public ArticleCleaner keepOtherLanguages() {
-        return with(own -> own.with(own.model().keepOtherLanguages()));
+        return withModel(ModelImpl::keepOtherLanguages);
     }
 
     /** {@return a cleaner that does not look for advertisements and paragraphs on another topic than their article} */
     public ArticleCleaner keepUnrelated() {
-        return with(own -> own.with(own.model().keepUnrelated()));
+        return withModel(ModelImpl::keepUnrelated);
     }
 
     /** {@return a cleaner that ignores markup and classifies web pages by their text} */
     public ArticleCleaner textOnly() {
-        return with(ParagraphClassifier::textOnly);
-    }
-
-    /**
-     * Reconfigures the classifier and keeps all other settings.
-     *
-     * @param change derives the new classifier from the current one
-     * @return a cleaner with the new classifier
-     */
-    public ArticleCleaner with(UnaryOperator<ParagraphClassifier> change) {
-        return new ArticleCleaner(change.apply(classifier), rules, keepAtLeast, exempt, wholeLines);
+        return with(classifier.withMarkup(Markup.IGNORED));
     }
 
     /** {@return a cleaner without the topic filter, which removes only boilerplate} */
     public ArticleCleaner anyTopic() {
-        return with(ParagraphClassifier::anyTopic);
+        return with(classifier.anyTopic());
     }
 
     /**
@@ -190,18 +180,15 @@ public final class ArticleCleaner {
     }
 
     /**
-     * Exempts articles from the topic filter if their text, {@linkplain #withTitle(String) title} or {@linkplain
-     * ParagraphClassifier#forExportedPage exported fields} contain one of the phrases. Their boilerplate is still removed.
-     * Phrases match as in {@link #keep}.
+     * Exempts articles from the topic filter if their text, {@linkplain #withTitle title} or press export fields
+     * contain one of the phrases. Their boilerplate is still removed. Phrases match as in {@link #keep}.
      *
      * @param phrases the phrases to add
      * @return a cleaner with the additional exemptions
      * @throws IllegalArgumentException if a phrase contains no word
      */
     public ArticleCleaner keepArticlesWith(String... phrases) {
-        PhraseRules wanted = new PhraseRules(List.of(phrases), List.of());
-        return exempting(
-                (article, header) -> wanted.matches(ParagraphSplitter.split("", header)) || wanted.matches(article));
+        return with(rules.exemptingWith(List.of(phrases)));
     }
 
     /**
@@ -211,11 +198,7 @@ public final class ArticleCleaner {
      * @return a cleaner with the additional exemptions
      */
     public ArticleCleaner keepArticlesIf(Predicate<Article> condition) {
-        return exempting((article, header) -> condition.test(article));
-    }
-
-    private ArticleCleaner exempting(BiPredicate<Article, String> more) {
-        return new ArticleCleaner(classifier, rules, keepAtLeast, exempt.or(more), wholeLines);
+        return with(rules.exemptingIf(condition));
     }
 
     /**
@@ -226,17 +209,7 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no topic model
      */
     public ArticleCleaner topicThreshold(double probability) {
-        return with(own -> own.with(ModelImpl.of(own.model()).withSubjectThreshold(probability)));
-    }
-
-    /**
-     * Supplies an article's title as evidence of its topic. This is cheap enough to call for each article.
-     *
-     * @param title supplies the title, or an empty string; called only if the model has a topic model
-     * @return a cleaner for the article with that title
-     */
-    public ArticleCleaner withTitle(Supplier<String> title) {
-        return new ArticleCleaner(classifier.withTitle(title), rules, keepAtLeast, exempt, wholeLines);
+        return withModel(model -> model.withSubjectThreshold(probability));
     }
 
     /**
@@ -246,7 +219,7 @@ public final class ArticleCleaner {
      * @return a cleaner for the article with that title
      */
     public ArticleCleaner withTitle(String title) {
-        return with(own -> own.withTitle(title));
+        return new ArticleCleaner(classifier, rules, title, site);
     }
 
     /**
@@ -259,8 +232,7 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if a phrase contains no word
      */
     public ArticleCleaner keep(String... phrases) {
-        return new ArticleCleaner(
-                classifier, new PhraseRules(concat(rules.keep, phrases), rules.drop), keepAtLeast, exempt, wholeLines);
+        return with(rules.keeping(List.of(phrases)));
     }
 
     /**
@@ -271,8 +243,7 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if a phrase contains no word
      */
     public ArticleCleaner drop(String... phrases) {
-        return new ArticleCleaner(
-                classifier, new PhraseRules(rules.keep, concat(rules.drop, phrases)), keepAtLeast, exempt, wholeLines);
+        return with(rules.dropping(List.of(phrases)));
     }
 
     /**
@@ -287,7 +258,7 @@ public final class ArticleCleaner {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalArgumentException("fraction " + fraction + " (expected 0 to 1)");
         }
-        return new ArticleCleaner(classifier, rules, fraction, exempt, wholeLines);
+        return with(rules.keepingAtLeast(fraction));
     }
 
     /**
@@ -299,7 +270,7 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no label to drop
      */
     public ArticleCleaner dropThreshold(double probability) {
-        return with(own -> own.dropThreshold(probability));
+        return with(classifier.dropThreshold(probability));
     }
 
     /**
@@ -307,10 +278,10 @@ public final class ArticleCleaner {
      *
      * @param templates the templates, for example from {@link TemplateLearner}; they replace any in the model
      * @return a cleaner that applies them
-     * @throws IllegalArgumentException unless the model has two labels, one of which it drops
+     * @throws IllegalArgumentException unless the model has two labels, one of them to drop
      */
     public ArticleCleaner withTemplates(SiteTemplates templates) {
-        return with(own -> own.withTemplates(templates));
+        return with(classifier.withTemplates(templates));
     }
 
     /**
@@ -320,10 +291,31 @@ public final class ArticleCleaner {
      * @return a cleaner for articles from that site
      */
     public ArticleCleaner forSite(Supplier<String> site) {
-        return new ArticleCleaner(classifier.forSite(site), rules, keepAtLeast, exempt, wholeLines);
+        return new ArticleCleaner(classifier, rules, title, site);
     }
 
-    private static List<String> concat(List<String> first, String[] second) {
-        return Stream.concat(first.stream(), Stream.of(second)).toList();
+    /**
+     * Replaces the classifier, and with it the options for the model, the topic filter and markup. The phrase rules,
+     * exemptions and limits stay.
+     *
+     * @param other the new classifier
+     * @return a cleaner with that classifier
+     * @throws IllegalArgumentException if {@link #of} refuses the classifier
+     */
+    public ArticleCleaner with(ParagraphClassifier other) {
+        return new ArticleCleaner(requireCleaning(other), rules, title, site);
+    }
+
+    private ArticleCleaner with(ArticleClassifier other) {
+        return with(new ParagraphClassifier(other));
+    }
+
+    private ArticleCleaner with(CleaningRules other) {
+        return new ArticleCleaner(classifier, other, title, site);
+    }
+
+    private ArticleCleaner withModel(UnaryOperator<ModelImpl> change) {
+        ArticleClassifier old = classifier.delegate();
+        return with(old.with(change.apply(old.model())));
     }
 }

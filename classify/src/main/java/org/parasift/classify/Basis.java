@@ -25,7 +25,7 @@ public enum Basis {
     TEMPLATE,
     /** None: the text was decoded with the wrong charset, such as UTF-8 read as Latin-1, so it is marked for review. */
     WRONG_CHARSET,
-    /** The score of a part of a line, and the evidence that it is a paragraph of its own; see {@code SegmentModel}. */
+    /** The score of a part of a line, and the evidence that it is a paragraph of its own. */
     SEGMENT;
 
     /** {@return whether the model could not read the text, because of its language or its charset} */

@@ -1,22 +1,8 @@
 package org.parasift.classify;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import org.parasift.classify.ExportedHeader.KeptLines;
-import org.parasift.classify.ParagraphClassifier.Dropped;
-import org.parasift.classify.Predictions.Entry;
-import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.classify.internal.text.cut.ParagraphCuts;
-import org.parasift.classify.internal.text.cut.SegmentCuts;
 import org.parasift.text.Article;
-import org.parasift.text.Paragraph;
 
 /**
  * The result of {@link ArticleCleaner#clean(String)}. Cleaning removes whole paragraphs, and {@linkplain #segments()
@@ -25,102 +11,12 @@ import org.parasift.text.Paragraph;
  * <p>{@link #text()} is what remains, and {@link #removed()} lists the rest with reasons. Offsets count the {@code char}s of the
  * {@link #original()} text. The whole article may have been removed, so check {@link #outcome()} before you use the text.
  */
-public final class CleanedArticle {
-    private final Article original;
-
-    /** Computes the reasons on demand. */
-    private final ParagraphClassifier classifier;
-
-    private final ArticleAnalysis analysis;
-    private final Predictions predictions;
-    private final PhraseRules rules;
-    private final List<List<Entry>> segmentsByParagraph;
-    private final List<Verdict> verdicts;
-    private final List<Verdict> segments;
-    private final KeptLines keptFields;
-    private final Outcome outcome;
-    private final boolean rescued;
-    private final List<Cut> cuts = new ArrayList<>();
-    private final int removedParagraphs;
-
-    private @Nullable List<RemovedSpan> removed;
-
-    /** A removed range, and the prediction for the paragraph or segment in it. */
-    private record Cut(ParagraphCuts.Span span, Entry entry) {}
-
-    CleanedArticle(
-            Article original,
-            ParagraphClassifier classifier,
-            ArticleAnalysis analysis,
-            Predictions predictions,
-            PhraseRules rules,
-            double keepAtLeast,
-            boolean rescued) {
-        this.rescued = rescued;
-        this.original = original;
-        this.classifier = classifier;
-        this.analysis = analysis;
-        this.predictions = predictions;
-        this.rules = rules;
-        this.segmentsByParagraph = predictions.segmentsByParagraph();
-        this.verdicts = predictions.paragraphs().stream().map(Entry::verdict).toList();
-        this.segments = predictions.segments().stream().map(Entry::verdict).toList();
-        this.keptFields = classifier.exportedHeader(original).keptBy(rules);
-        Outcome ofText = predictions.outcome(keepAtLeast);
-        this.outcome = ofText == Outcome.EMPTIED && !keptFields.isEmpty() ? Outcome.MOSTLY_DROPPED : ofText;
-        for (ParagraphCuts.Span span : ParagraphCuts.spans(original, this::isRemoved)) {
-            cuts.add(new Cut(span, predictions.paragraphs().get(span.paragraph().index())));
-        }
-        this.removedParagraphs = cuts.size();
-        if (segments.size() > verdicts.size()) {
-            IntStream.range(0, verdicts.size()).forEach(paragraph -> cuts.addAll(cutsInside(paragraph)));
-            cuts.sort(Comparator.comparingInt(cut -> cut.span.start()));
-        }
-    }
-
-    private List<Cut> cutsInside(int paragraph) {
-        List<Entry> own = segmentsByParagraph.get(paragraph);
-        if (own.size() == 1) {
-            return List.of();
-        }
-        List<Paragraph> parts =
-                own.stream().map(entry -> entry.verdict().paragraph()).toList();
-        List<ParagraphCuts.Span> spans = SegmentCuts.spans(parts, i -> isRemoved(own.get(i)));
-        List<Entry> dropped = own.stream().filter(this::isRemoved).toList();
-        return IntStream.range(0, spans.size())
-                .mapToObj(i -> new Cut(spans.get(i), dropped.get(i)))
-                .toList();
-    }
-
-    private boolean isRemoved(Entry entry) {
-        return entry.isDropped()
-                && (outcome != Outcome.KEPT_WHOLE || !entry.rule().isEmpty());
-    }
-
-    /**
-     * Returns whether a paragraph was removed as a whole.
-     *
-     * @param paragraph the zero-based paragraph index
-     * @return true if none of it is part of {@link #text()}
-     */
-    public boolean isRemoved(int paragraph) {
-        return isRemoved(predictions.paragraphs().get(paragraph));
-    }
+public abstract class CleanedArticle {
+    /** Creates a result. Only Parasift extends this class. */
+    protected CleanedArticle() {}
 
     /** {@return the original text without the removed spans} */
-    public String text() {
-        return ParagraphCuts.without(original, cuts.stream().map(Cut::span).toList());
-    }
-
-    /**
-     * Returns the cleaned text of an {@linkplain ParagraphClassifier#forExportedPage exported article}, with the lines that
-     * its reader left out and a {@linkplain ArticleCleaner#keep keep phrase} matches, such as the headline or an index field.
-     *
-     * @return {@link #text()} between these lines; for any other article, just that text
-     */
-    public String textWithKeptFields() {
-        return keptFields.around(text());
-    }
+    public abstract String text();
 
     /**
      * Returns what remains of a paragraph.
@@ -128,19 +24,7 @@ public final class CleanedArticle {
      * @param paragraph the zero-based paragraph index
      * @return its text without removed segments; empty if it was removed as a whole
      */
-    public String text(int paragraph) {
-        if (isRemoved(paragraph)) {
-            return "";
-        }
-        Paragraph whole = original.paragraphs().get(paragraph);
-        StringBuilder rest = new StringBuilder();
-        int from = whole.start();
-        for (Cut cut : cutsInside(paragraph)) {
-            rest.append(original.text(), from, cut.span.start());
-            from = cut.span.end();
-        }
-        return rest.append(original.text(), from, whole.end()).toString();
-    }
+    public abstract String text(int paragraph);
 
     /**
      * Lists the removed paragraphs and segments. Several segments may belong to the same paragraph. Their reasons are
@@ -148,217 +32,59 @@ public final class CleanedArticle {
      *
      * @return the removed spans in text order, without overlaps
      */
-    public synchronized List<RemovedSpan> removed() {
-        if (removed == null) {
-            removed = explainCuts();
-        }
-        return removed;
-    }
+    public abstract List<RemovedSpan> removed();
 
-    /** {@return a new set of the offsets in the original text that {@link #text()} lacks, without computing reasons} */
-    public BitSet removedOffsets() {
-        BitSet offsets = new BitSet();
-        cuts.forEach(cut -> offsets.set(cut.span.start(), cut.span.end()));
-        return offsets;
-    }
+    /**
+     * Returns whether a paragraph was removed as a whole.
+     *
+     * @param paragraph the zero-based paragraph index
+     * @return true if none of it is part of {@link #text()}
+     */
+    public abstract boolean isRemoved(int paragraph);
 
     /** {@return the number of paragraphs that were removed as a whole, without computing reasons} */
-    public int removedCount() {
-        return removedParagraphs;
-    }
+    public abstract int removedCount();
 
     /** {@return the number of segments that were removed from the other paragraphs, without computing reasons} */
-    public int removedSegmentCount() {
-        return cuts.size() - removedParagraphs;
-    }
-
-    /** {@return the number of chars of the original text that {@link #text()} lacks, without computing reasons} */
-    public int removedCharCount() {
-        int chars = 0;
-        for (Cut cut : cuts) {
-            chars += cut.span.end() - cut.span.start();
-        }
-        return chars;
-    }
+    public abstract int removedSegmentCount();
 
     /** {@return what happened to the article as a whole} */
-    public Outcome outcome() {
-        return outcome;
-    }
+    public abstract Outcome outcome();
 
-    /** {@return whether an id, phrase or condition {@linkplain ArticleCleaner#keepIds exempted} the article from the topic filter} */
-    public boolean isRescued() {
-        return rescued;
-    }
-
-    /** {@return whether the article is off-topic, all its paragraphs are removed, and no phrase keeps a field} */
-    public boolean isDroppedAsOffTopic() {
-        // Older models score the topic without a topic model.
-        boolean offTopic = topic().map(topic -> topic.status() == Topic.Status.OFF_TOPIC)
-                .orElseGet(() -> verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT));
-        return offTopic && removedParagraphs == verdicts.size() && keptFields.isEmpty();
-    }
-
-    /**
-     * Returns whether the topic filter removed the whole article.
-     *
-     * @return {@link #isDroppedAsOffTopic}, unless the filter was off, so that the article was removed only as boilerplate
-     */
-    public boolean isDroppedByTopicFilter() {
-        return isDroppedAsOffTopic()
-                && classifier.model().judgesSubject()
-                && !classifier.settings().anyTopic();
-    }
-
-    /**
-     * Returns what remains of the title of an {@linkplain ParagraphClassifier#forExportedPage exported article}. Phrase
-     * rules apply to each line of its headline. A line without a phrase stays, unless the topic filter removed the article.
-     *
-     * @return the remaining lines joined into one string, which is empty if none remains; absent if the headline is unknown
-     */
-    public Optional<String> exportedTitle() {
-        return classifier.exportedHeader(original).titleAfter(rules, !isDroppedByTopicFilter());
-    }
-
-    /**
-     * Classifies the {@linkplain #exportedTitle() headline} and the {@linkplain #textWithKeptFields() kept fields} of an
-     * exported article. A line above the text is left out if an equal paragraph has the same decision. The result is
-     * computed on each call.
-     *
-     * @param wholeHeadline whether to include the lines of the headline that no phrase decides
-     * @return the predictions, in the order of the export
-     */
-    public List<ExportedLine> exportedLines(boolean wholeHeadline) {
-        return new ExportedLines(original, classifier, this::isRemoved, !isDroppedByTopicFilter())
-                .of(rules, keptFields.below(), wholeHeadline);
-    }
+    /** {@return whether the article is off-topic, and nothing of it remains} */
+    public abstract boolean isDroppedAsOffTopic();
 
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */
-    public Optional<Topic> topic() {
-        return analysis.topic();
-    }
+    public abstract Optional<Topic> topic();
 
     /** {@return the code of the article's language, such as {@code en}, or {@code und} if it is unknown} */
-    public String language() {
-        return analysis.language();
-    }
+    public abstract String language();
 
     /** {@return the article before cleaning} */
-    public Article original() {
-        return original;
-    }
+    public abstract Article original();
 
     /** {@return one prediction per paragraph, with phrase rules applied} */
-    public List<Verdict> verdicts() {
-        return verdicts;
-    }
+    public abstract List<Verdict> verdicts();
 
     /**
-     * Returns the predictions for the segments, with phrase rules applied. Most paragraphs are one segment.
+     * Returns the predictions for the segments, with phrase rules applied. A segment is a paragraph, or a part of one if the
+     * paragraph lacks line breaks or has boilerplate attached. Only paragraphs that are not dropped are divided, and at least
+     * one of their segments is kept. The blocks of a web page are not divided.
      *
-     * @return predictions in the form of {@link ParagraphClassifier#classifySegments}
+     * @return at least one prediction per paragraph, in text order; each {@link Verdict#paragraph()} has the offsets of the
+     *     segment, and the index of the paragraph that contains it
      */
-    public List<Verdict> segments() {
-        return segments;
-    }
+    public abstract List<Verdict> segments();
 
-    /**
-     * Returns the phrase rule that decided a paragraph.
-     *
-     * @param paragraph the zero-based paragraph index
-     * @return the rule, such as {@code phrase: sign up} or {@code field of a press export}, or empty if the model decided
-     */
-    public Optional<String> rule(int paragraph) {
-        return Optional.of(predictions.paragraphs().get(paragraph).rule()).filter(rule -> !rule.isEmpty());
-    }
-
-    /**
-     * Returns the site template that decided a paragraph.
-     *
-     * @param paragraph the zero-based paragraph index
-     * @return the template, or empty unless the paragraph's basis is {@link Basis#TEMPLATE}
-     */
-    public Optional<Template> template(int paragraph) {
-        return verdicts.get(paragraph).basis() == Basis.TEMPLATE
-                ? analysis.paragraphs()
-                        .template(predictions.paragraphs().get(paragraph).index())
-                : Optional.empty();
-    }
-
-    /**
-     * Returns the phrase rule that decided a segment.
-     *
-     * @param segment the zero-based index in {@link #segments()}
-     * @return the rule, or empty if the model decided
-     */
-    public Optional<String> segmentRule(int segment) {
-        return Optional.of(predictions.segments().get(segment).rule()).filter(rule -> !rule.isEmpty());
-    }
-
-    /**
-     * Returns the site template that decided a segment.
-     *
-     * @param segment the zero-based index in {@link #segments()}
-     * @return the template, or empty unless the segment's basis is {@link Basis#TEMPLATE}
-     */
-    public Optional<Template> segmentTemplate(int segment) {
-        Entry entry = predictions.segments().get(segment);
-        int paragraph = entry.verdict().paragraph().index();
-        if (segmentsByParagraph.get(paragraph).size() == 1) {
-            return template(paragraph);
-        }
-        return entry.verdict().basis() == Basis.TEMPLATE
-                ? analysis.segments().template(entry.index())
-                : Optional.empty();
-    }
-
-    /**
-     * Says why a paragraph's decision does not follow from its probability and the model's {@linkplain Model#policy()
-     * thresholds}. A {@linkplain #rule rule}, an unreadable text and a review for a doubtful topic are always named. The
-     * wording may change between releases.
-     *
-     * @param paragraph the zero-based paragraph index
-     * @return a short phrase, such as {@code kept because a short text alone may be a headline}, or empty if the thresholds
-     *     explain the decision
-     */
-    public Optional<String> decisionReason(int paragraph) {
-        return decisionReasons().of(predictions.paragraphs().get(paragraph), analysis.paragraphs());
-    }
-
-    /**
-     * Says why a segment's decision does not follow from its probability, as {@link #decisionReason} does for a paragraph.
-     *
-     * @param segment the zero-based index in {@link #segments()}
-     * @return a short phrase, or empty if the thresholds explain the decision
-     */
-    public Optional<String> segmentDecisionReason(int segment) {
-        return decisionReasons().of(predictions.segments().get(segment), analysis.segments());
-    }
-
-    private DecisionReasons decisionReasons() {
-        Model model = classifier.model();
-        DecisionPolicy policy = model.policy();
-        return new DecisionReasons(policy, ModelImpl.of(model).labelRules().dropLabels(policy));
-    }
-
-    private List<RemovedSpan> explainCuts() {
-        List<Dropped> byModel = cuts.stream()
-                .map(Cut::entry)
-                .filter(entry -> entry.rule().isEmpty())
-                .map(this::dropped)
-                .toList();
-        Iterator<String> reasons = classifier.removalReasons(original, byModel).iterator();
-        List<RemovedSpan> spans = new ArrayList<>(cuts.size());
-        for (Cut cut : cuts) {
-            String text = original.text().substring(cut.span.start(), cut.span.end());
-            String reason = cut.entry.rule().isEmpty() ? reasons.next() : cut.entry.rule();
-            spans.add(new RemovedSpan(cut.entry.verdict(), cut.span.start(), cut.span.end(), text, reason));
-        }
-        return List.copyOf(spans);
-    }
-
-    private Dropped dropped(Entry entry) {
-        boolean isWholeParagraph = isRemoved(entry.verdict().paragraph().index());
-        return new Dropped(entry.verdict(), isWholeParagraph ? OptionalInt.empty() : OptionalInt.of(entry.index()));
+    /** Returns a summary such as {@code removed 2 of 7 paragraphs; outcome usual, topic on-topic, language en}. */
+    @Override
+    public String toString() {
+        int paragraphs = original().paragraphs().size();
+        int segments = removedSegmentCount();
+        return "removed " + removedCount() + " of " + paragraphs + (paragraphs == 1 ? " paragraph" : " paragraphs")
+                + (segments == 0 ? "" : " and " + segments + (segments == 1 ? " segment" : " segments"))
+                + "; outcome " + outcome().field()
+                + topic().map(topic -> ", topic " + topic.status().field()).orElse("")
+                + ", language " + language();
     }
 }

@@ -5,6 +5,7 @@ import java.util.function.IntPredicate;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.model.TextScores;
 import org.parasift.classify.internal.parts.markup.BlockRows;
+import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.classify.internal.parts.markup.StoryParts;
 import org.parasift.classify.internal.parts.markup.WordingScore;
 
@@ -23,7 +24,7 @@ public final class MarkupRows {
      * @return one row per paragraph
      */
     public static MarkupRows of(WebPage page) {
-        return new MarkupRows(BlockRows.of(page.tree(), true));
+        return new MarkupRows(BlockRows.of(ParsedPage.of(page).tree(), true));
     }
 
     /**

@@ -7,13 +7,14 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import org.parasift.classify.internal.classifier.TextLists;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
 import org.parasift.classify.internal.text.html.HtmlStrings;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
 
 /**
- * Assigns any number of labels to a text, with a model from {@code parasift train --multi-label}. Each label has its own
+ * Assigns any number of labels to a text, with a model from {@code Training.ofMultiLabel}. Each label has its own
  * probability, independent of the others. Immutable and thread-safe.
  *
  * <pre>{@code
@@ -41,7 +42,7 @@ public final class MultiLabelClassifier {
     }
 
     /**
-     * Loads a model from {@code train --encoder} whose sentence encoder is in another place than {@link #load(Path)} searches.
+     * Loads a model whose sentence encoder is in another place than {@link #load(Path)} searches.
      *
      * @param file the {@code .psm} file
      * @param encoder the folder of the encoder; ignored if the model uses none
@@ -100,6 +101,18 @@ public final class MultiLabelClassifier {
      */
     public MultiLabelPrediction predict(Article article) {
         return new MultiLabelPrediction(model, model.scores(article.text()));
+    }
+
+    /**
+     * Predicts the labels of several texts, each as {@link #predict(String)} does. A model with a sentence encoder works on
+     * several at once, in the common fork-join pool.
+     *
+     * @param texts the texts
+     * @return one prediction per text, in order
+     * @throws IllegalArgumentException if a text is HTML and {@code parasift-io} is absent
+     */
+    public List<MultiLabelPrediction> predictAll(List<String> texts) {
+        return TextLists.map(texts, model.recipe(), this::predict);
     }
 
     /**

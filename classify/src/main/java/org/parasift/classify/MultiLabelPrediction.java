@@ -56,10 +56,11 @@ public final class MultiLabelPrediction {
         return Arrays.stream(scores).map(model::probability).toArray();
     }
 
+    /** Returns the predicted labels, as in {@code [trade 0.934, wheat 0.712]}. */
     @Override
     public String toString() {
         return labels.stream()
-                .map(label -> label + " " + probability(label))
+                .map(label -> Probabilities.format(label, probability(label)))
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 }

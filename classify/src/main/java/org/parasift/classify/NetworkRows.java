@@ -20,8 +20,6 @@ import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
-import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
-import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
@@ -107,20 +105,10 @@ public final class NetworkRows {
     }
 
     /**
-     * {@return the paragraphs of an article whose scores in the pass for unrelated paragraphs can be fine-tuned}
-     *
-     * @param classifier any classifier; without that pass, the list is empty
-     * @param article the article
-     */
-    public static List<TunableParagraph> tunable(ParagraphClassifier classifier, Article article) {
-        return classifier.tunable(article);
-    }
-
-    /**
      * {@return a model whose pass for unrelated paragraphs is corrected}
      *
      * @param model a model with that pass
-     * @param tuning a correction that was fitted to the model's {@link #tunable} paragraphs
+     * @param tuning a correction that was fitted to the model's tunable paragraphs
      */
     public static Model fineTuned(Model model, UnrelatedTuning tuning) {
         return ModelImpl.of(model)
@@ -146,7 +134,7 @@ public final class NetworkRows {
      * {@return a model that adds a regression for single texts to any that it has}
      *
      * @param model a model with a network
-     * @param further a regression that was fitted to the model's {@linkplain #singleTextRow rows}
+     * @param further a regression that was fitted to the model's rows
      */
     public static Model withSingleTexts(Model model, SingleTextModel further) {
         return ModelImpl.of(model)
@@ -163,16 +151,6 @@ public final class NetworkRows {
      */
     public static boolean hasSingleTexts(Model model) {
         return ModelImpl.of(model).singleTexts().isPresent();
-    }
-
-    /**
-     * {@return the inputs of the regression for single texts, or empty if it does not score this text}
-     *
-     * @param classifier a classifier with that regression
-     * @param text an article of one paragraph
-     */
-    public static Optional<SingleTextRow> singleTextRow(ParagraphClassifier classifier, Article text) {
-        return classifier.singleTextRow(text);
     }
 
     /**

@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +12,18 @@ public final class Probabilities {
     private final List<String> labels;
     private final double[] values;
 
-    Probabilities(List<String> labels, double[] values) {
-        this.labels = labels;
+    /**
+     * Creates probabilities from copies of the arguments.
+     *
+     * @param labels the labels, sorted
+     * @param values one probability per label
+     * @throws IllegalArgumentException if their numbers differ
+     */
+    public Probabilities(List<String> labels, double[] values) {
+        if (labels.size() != values.length) {
+            throw new IllegalArgumentException(values.length + " probabilities for the labels " + labels);
+        }
+        this.labels = List.copyOf(labels);
         this.values = values.clone();
     }
 
@@ -59,10 +70,16 @@ public final class Probabilities {
         return 31 * labels.hashCode() + Arrays.hashCode(values);
     }
 
+    /** Returns a text such as {@code business 0.087, sport 0.913}. */
     @Override
     public String toString() {
         return IntStream.range(0, values.length)
-                .mapToObj(i -> labels.get(i) + " " + values[i])
+                .mapToObj(i -> format(labels.get(i), values[i]))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Formats a label with its probability, as all results print it. */
+    static String format(String label, double probability) {
+        return String.format(Locale.ROOT, "%s %.3f", label, probability);
     }
 }

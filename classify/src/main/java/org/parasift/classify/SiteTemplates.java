@@ -17,11 +17,9 @@ public final class SiteTemplates {
     public static final SiteTemplates NONE = of(List.of());
 
     private final List<Template> templates;
-    private final TemplateIndex index;
 
     private SiteTemplates(List<Template> templates) {
         this.templates = templates;
-        this.index = new TemplateIndex(templates);
     }
 
     /**
@@ -33,7 +31,9 @@ public final class SiteTemplates {
      *     has no words and is not a list separator
      */
     public static SiteTemplates of(Collection<Template> templates) {
-        return new SiteTemplates(List.copyOf(templates));
+        List<Template> copy = List.copyOf(templates);
+        TemplateIndex.requireMatchable(copy);
+        return new SiteTemplates(copy);
     }
 
     /** {@return the templates, in their original order} */
@@ -58,10 +58,6 @@ public final class SiteTemplates {
         }
         List<Template> both = new ArrayList<>(templates);
         both.addAll(more.templates);
-        return of(both);
-    }
-
-    TemplateIndex index() {
-        return index;
+        return new SiteTemplates(List.copyOf(both));
     }
 }

@@ -3,8 +3,10 @@ package org.parasift.classify;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.parts.template.ArticleFilter;
 import org.parasift.classify.internal.parts.template.ArticleLines;
 import org.parasift.classify.internal.parts.template.Candidates;
@@ -27,7 +29,7 @@ import org.parasift.text.Article;
  * counts of a large corpus are kept in temporary files. The result does not depend on the order of the articles.
  */
 public final class TemplateLearner {
-    private final ParagraphClassifier classifier;
+    private final ArticleClassifier classifier;
 
     /** A corpus that can be read more than once. */
     @FunctionalInterface
@@ -73,7 +75,7 @@ public final class TemplateLearner {
     public record Result(
             SiteTemplates templates, long articles, int sites, long withoutSite, int largestSite, long omitted) {}
 
-    private TemplateLearner(ParagraphClassifier classifier) {
+    private TemplateLearner(ArticleClassifier classifier) {
         this.classifier = classifier;
     }
 
@@ -87,11 +89,12 @@ public final class TemplateLearner {
      *
      * @param classifier scores the examples of recurring lines
      * @return the learner
-     * @throws IllegalArgumentException unless the model has two labels, one of which it drops
+     * @throws IllegalArgumentException unless the model has two labels, one of them to drop
      */
     public static TemplateLearner of(ParagraphClassifier classifier) {
-        ModelImpl.of(classifier.model()).requireTemplateSupport();
-        return new TemplateLearner(classifier.withTemplates(SiteTemplates.NONE).anyTopic());
+        classifier.delegate().model().requireTemplateSupport();
+        return new TemplateLearner(
+                classifier.withTemplates(SiteTemplates.NONE).anyTopic().delegate());
     }
 
     /**
@@ -108,7 +111,7 @@ public final class TemplateLearner {
         try (LineCounter counter = new LineCounter()) {
             source.read(new Reader(
                     article -> restore(article, flattened),
-                    (site, article, own) -> counter.add(ArticleLines.of(site, article))));
+                    input -> counter.add(ArticleLines.of(input.site(), input.article()))));
             totals = counter.finish(candidates::add);
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -118,9 +121,11 @@ public final class TemplateLearner {
             // Most articles lack no line break, which need not be found out twice.
             UnaryOperator<Article> restore =
                     article -> flattened.mayContain(article) ? classifier.restoreLineBreaks(article) : article;
-            source.read(new Reader(restore, (site, article, own) -> {
+            source.read(new Reader(restore, input -> {
+                String site = input.site();
+                Article article = input.article();
                 if (examples.contains(site, article)) {
-                    List<Verdict> verdicts = own.forSite(() -> site).classify(article);
+                    List<Verdict> verdicts = classifier.score(input).verdicts();
                     examples.observe(site, article, verdicts, dropLabel()).forEach(candidates::observe);
                 }
             }));
@@ -149,23 +154,18 @@ public final class TemplateLearner {
         return classifier.model().policy().dropLabel();
     }
 
-    /** Handles an article, given the classifier for its markup. */
-    private interface Step {
-        void accept(String site, Article article, ParagraphClassifier own);
-    }
-
-    private final class Reader implements Sink {
+    private static final class Reader implements Sink {
         private final UnaryOperator<Article> restoreLineBreaks;
-        private final Step step;
+        private final Consumer<ArticleContext> step;
 
-        Reader(UnaryOperator<Article> restoreLineBreaks, Step step) {
+        Reader(UnaryOperator<Article> restoreLineBreaks, Consumer<ArticleContext> step) {
             this.restoreLineBreaks = restoreLineBreaks;
             this.step = step;
         }
 
         @Override
         public void add(String site, Article article) {
-            step.accept(site, restoreLineBreaks.apply(article), classifier);
+            step.accept(ArticleContext.of(restoreLineBreaks.apply(article)).withSite(() -> site));
         }
 
         @Override
@@ -173,7 +173,7 @@ public final class TemplateLearner {
             String name = SiteNames.normalize(site).isEmpty()
                     ? SiteNames.ofPage(page.metadata().url())
                     : site;
-            step.accept(name, page.article(), classifier.forPage(page));
+            step.accept(ArticleContext.of(page).withSite(() -> name));
         }
     }
 }

@@ -43,4 +43,10 @@ public record Verdict(
     public double probability(String ofLabel) {
         return probabilities.of(ofLabel);
     }
+
+    /** Returns a text such as {@code spam 0.998 (DROP)}. */
+    @Override
+    public String toString() {
+        return (label.isEmpty() ? "no label" : Probabilities.format(label, probability)) + " (" + decision + ")";
+    }
 }

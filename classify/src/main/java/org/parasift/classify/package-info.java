@@ -1,13 +1,20 @@
 /**
- * Classifies paragraphs and removes boilerplate. Start with {@link org.parasift.classify.ArticleCleaner}.
+ * Classifies text and removes boilerplate. Start with {@link org.parasift.classify.ArticleCleaner} or
+ * {@link org.parasift.classify.ParagraphClassifier}.
  *
- * <p>{@link org.parasift.classify.ParagraphClassifier} returns a {@link org.parasift.classify.Verdict} or an
- * {@link org.parasift.classify.Explanation} for each paragraph. It uses the built-in model, a {@code .psm} file or any
- * {@link org.parasift.classify.Model}. Use a {@link org.parasift.classify.Session} in loops that must not allocate.
- * {@link org.parasift.classify.DuplicateFinder} finds the copies among cleaned articles.
+ * <pre>{@code
+ * String story = ArticleCleaner.builtIn().anyTopic().clean(article).text();
  *
- * <p>The implementation is in the {@code internal} packages, which may change in any release. To follow a prediction,
- * start at {@code internal.pipeline.Passes}. To follow the reading and writing of a model, start at {@code ModelSections}.
+ * ParagraphClassifier classifier = ParagraphClassifier.load(Path.of("sections.psm"));
+ * List<Verdict> verdicts = classifier.classifyTexts(texts);
+ * Explanation why = classifier.explainText("The striker scored twice");
+ * }</pre>
+ *
+ * <p>{@link org.parasift.classify.MultiLabelClassifier} assigns several labels to a text. {@link org.parasift.classify.ModelFile}
+ * reads and writes a {@link org.parasift.classify.Model}. {@link org.parasift.classify.TemplateLearner} finds the lines that a
+ * site repeats, and {@link org.parasift.classify.DuplicateFinder} the copies among cleaned articles.
+ *
+ * <p>The implementation is in the {@code internal} packages, which may change in any release.
  */
 @NullMarked
 package org.parasift.classify;

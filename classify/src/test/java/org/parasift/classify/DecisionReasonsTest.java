@@ -12,10 +12,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.model.file.ModelSections;
+import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.features.internal.sparse.Idf;
@@ -70,7 +72,7 @@ class DecisionReasonsTest {
     @Test
     void networkThatDropsEverythingWithoutBeingCertain() {
         Model model = NetworkTest.constant(1.5f, Output.TEASER, Network.Offsets.NONE);
-        check(model, own -> ArticleCleaner.of(ParagraphClassifier.of(own).withMarkup(MarkupModel::builtIn)));
+        check(model, own -> ArticleCleaner.of(ParagraphClassifier.of(own).withMarkup(Markup.BUILT_IN)));
         assertThat(seen).contains(SHORT_TEXT, "kept because the markup indicates story text");
     }
 
@@ -93,7 +95,7 @@ class DecisionReasonsTest {
     void linearModelWithSeveralDropLabels() {
         check(
                 Models.threeLabels().withDropLabels(List.of("a", "b")),
-                model -> ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(MarkupModel::builtIn)));
+                model -> ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(Markup.BUILT_IN)));
         assertThat(seen).contains("combined probability of a and b", "the markup model has its own thresholds");
     }
 
@@ -102,7 +104,7 @@ class DecisionReasonsTest {
         TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.9);
         ParagraphClassifier classifier = ParagraphClassifier.of(
                         random.nextInt(4) == 0 ? ModelImpl.of(model).withTopicModel(undecided) : model)
-                .withMarkup(MarkupModel::builtIn);
+                .withMarkup(Markup.BUILT_IN);
         return ArticleCleaner.of(withTemplates(random.nextInt(3) == 0 ? classifier.anyTopic() : classifier));
     }
 
@@ -124,7 +126,7 @@ class DecisionReasonsTest {
             ArticleCleaner cleaner = cleaners.apply(model).keepAtLeast(random.nextInt(4) == 0 ? 0.9 : 0);
             cleaner = random.nextInt(4) == 0 ? cleaner.keep("newsletter").drop("observers") : cleaner;
             for (int input = 0; input < INPUTS_PER_CLEANER; input++) {
-                check(model, clean(cleaner, ParagraphSplitter.split("a", text())));
+                check(model, CleaningResult.of(clean(cleaner, ParagraphSplitter.split("a", text()))));
             }
         }
     }
@@ -144,13 +146,13 @@ class DecisionReasonsTest {
         WebPage page = page(article);
         return switch (random.nextInt(4)) {
             case 0 -> cleaner.clean(page);
-            case 1 -> cleaner.with(own -> own.forExportedPage(page, body)).clean(page.article());
+            case 1 -> cleaner.clean(ArticleContext.of(page.article()).withExportedPage(page, body));
             default -> cleaner.clean(article);
         };
     }
 
     private WebPage page(Article article) {
-        WebPage.Builder page = new WebPage.Builder();
+        PageBuilder page = new PageBuilder();
         List<String> tags = pick(List.of(List.of("p"), List.of("p", "p", "h2", "div", "footer")));
         for (Paragraph line : article.paragraphs()) {
             page.open(pick(tags), "", true);
@@ -161,7 +163,7 @@ class DecisionReasonsTest {
         return page.build(article.id(), article.text(), PageMetadata.NONE, List.of(), "", "");
     }
 
-    private void check(Model model, CleanedArticle result) {
+    private void check(Model model, CleaningResult result) {
         for (int i = 0; i < result.verdicts().size(); i++) {
             check(model, result, result.verdicts().get(i), result.rule(i), result.decisionReason(i));
         }

@@ -64,7 +64,7 @@ class DeferredPartsTest {
     }
 
     private static List<Verdict> segments(ParagraphClassifier classifier, String text) {
-        return classifier.classifySegments(ParagraphSplitter.split("a", text));
+        return classifier.delegate().score(ParagraphSplitter.split("a", text)).segments();
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
@@ -37,7 +38,7 @@ class LabelNamesTest {
         Model model = STANDARD.withLabelNames(names);
         ParagraphClassifier named = ParagraphClassifier.of(model);
         List<Explanation> before = ParagraphClassifier.of(STANDARD).explain(ARTICLE);
-        Session session = named.session();
+        Session session = new Session(model);
         session.open(ARTICLE);
 
         assertThat(model.labels()).isSorted().containsExactlyInAnyOrder(story, spam);

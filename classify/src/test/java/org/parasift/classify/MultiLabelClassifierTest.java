@@ -91,6 +91,20 @@ class MultiLabelClassifierTest {
     }
 
     @Test
+    void aListGetsThePredictionsOfItsTextsInOrder() throws IOException {
+        MultiLabelClassifier classifier = read(file(false));
+        List<String> texts = List.of("oil tanker", "", "wheat");
+        assertThat(classifier.predictAll(texts))
+                .isEqualTo(texts.stream().map(classifier::predict).toList());
+    }
+
+    @Test
+    void aPredictionPrintsItsLabelsWithTheirProbabilities() throws IOException {
+        assertThat(read(file(false)).predict("oil tanker tanker").toString())
+                .matches("\\[ship 1\\.000, crude 0\\.98\\d]");
+    }
+
+    @Test
     void predictsEveryLabelThatReachesTheThresholdMostProbableFirst() throws IOException {
         MultiLabelPrediction prediction = read(file(false)).predict("Oil tanker\ntanker");
         assertThat(prediction.labels()).containsExactly("ship", "crude");

@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.classifier.ArticleContext;
+import org.parasift.classify.internal.classifier.ArticleScoring;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.SubwordWeights;
 import org.parasift.classify.internal.model.TopicModel;
@@ -56,8 +58,12 @@ class MultilingualTopicTest {
         return ParagraphSplitter.split("", text);
     }
 
+    private static ArticleScoring scoring(ParagraphClassifier classifier, String title, String text) {
+        return classifier.delegate().score(ArticleContext.of(article(text)).withTitle(() -> title));
+    }
+
     private static Topic topic(String title, String text) {
-        return CLASSIFIER.withTitle(title).topic(article(text)).orElseThrow();
+        return scoring(CLASSIFIER, title, text).topic().orElseThrow();
     }
 
     private static double logit(Topic topic) {
@@ -84,22 +90,20 @@ class MultilingualTopicTest {
     void supportedLanguagesAreFilteredWithAMargin() {
         assertThat(logit(topic("крикет", RUSSIAN))).isCloseTo(1 - 8 * Math.sqrt(2.0 / 5), within(1e-4));
         ArticleCleaner cleaner = ArticleCleaner.of(CLASSIFIER);
-        CleanedArticle dropped = cleaner.withTitle(() -> "крикет").clean(RUSSIAN);
+        CleanedArticle dropped = cleaner.withTitle("крикет").clean(RUSSIAN);
         assertThat(dropped.outcome()).isEqualTo(Outcome.EMPTIED);
         assertThat(dropped.verdicts()).allMatch(verdict -> verdict.basis() == Basis.SUBJECT);
-        assertThat(CLASSIFIER.withTitle("крикет").explain(article(RUSSIAN), 0).output())
+        assertThat(scoring(CLASSIFIER, "крикет", RUSSIAN).explanation(0).output())
                 .isEqualTo(UnitScorer.TOPIC);
-        assertThat(cleaner.withTitle(() -> "эмбарго").clean(RUSSIAN).text()).isEqualTo(RUSSIAN);
-        assertThat(cleaner.withTitle(() -> "крикет").anyTopic().clean(RUSSIAN).text())
-                .isEqualTo(RUSSIAN);
+        assertThat(cleaner.withTitle("эмбарго").clean(RUSSIAN).text()).isEqualTo(RUSSIAN);
+        assertThat(cleaner.withTitle("крикет").anyTopic().clean(RUSSIAN).text()).isEqualTo(RUSSIAN);
     }
 
     @Test
     void otherLanguagesAndShortTextsAreNotChecked() {
         assertThat(topic("крикет", BULGARIAN)).isEqualTo(Topic.NOT_CHECKED);
         assertThat(topic("", "Сборная выиграла турнир, и крикет снова в моде.")).isEqualTo(Topic.NOT_CHECKED);
-        assertThat(CLASSIFIER.withTitle("крикет").explainTopic(article(BULGARIAN)))
-                .isEmpty();
+        assertThat(scoring(CLASSIFIER, "крикет", BULGARIAN).topicReasons()).isEmpty();
     }
 
     @Test
@@ -117,7 +121,7 @@ class MultilingualTopicTest {
         Topic usual = classifier.topic(article(persian)).orElseThrow();
         assertThat(usual.status()).isEqualTo(Topic.Status.ON_TOPIC);
         assertThat(classifier.topic(article(arabicLetters))).contains(usual);
-        assertThat(classifier.explainTopic(article(arabicLetters)))
+        assertThat(scoring(classifier, "", arabicLetters).topicReasons())
                 .extracting(Reason::feature)
                 .containsExactly("word:تحریم");
     }
@@ -125,12 +129,12 @@ class MultilingualTopicTest {
     @Test
     void wordsAddUpToTheLogOdds() {
         for (String title : List.of("Cricket wicket", "Cricket embargo", "Cricket, cricket and a wicket embargo")) {
-            assertThat(CLASSIFIER.withTitle(title).explainTopic(article(ENGLISH)).stream()
+            assertThat(scoring(CLASSIFIER, title, ENGLISH).topicReasons().stream()
                             .mapToDouble(Reason::contribution)
                             .sum())
                     .isCloseTo(logit(topic(title, ENGLISH)), within(1e-5));
         }
-        assertThat(CLASSIFIER.withTitle("Крикет").explainTopic(article(RUSSIAN)))
+        assertThat(scoring(CLASSIFIER, "Крикет", RUSSIAN).topicReasons())
                 .extracting(Reason::feature)
                 .containsExactly("word:крикет", "bias");
     }
@@ -142,7 +146,7 @@ class MultilingualTopicTest {
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(10);
         assertThat(read.topicModel().orElseThrow().name()).isEqualTo("trade");
         assertThat(read.topicModel().orElseThrow().languages()).containsExactly("en", "ru");
-        assertThat(ParagraphClassifier.of(read).withTitle("крикет").topic(article(RUSSIAN)))
+        assertThat(scoring(ParagraphClassifier.of(read), "крикет", RUSSIAN).topic())
                 .contains(topic("крикет", RUSSIAN));
         assertThat(ModelSections.bytes(read)).isEqualTo(bytes);
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.tree.RunSmoothing;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.Logistic;
@@ -114,8 +115,8 @@ class ParagraphClassifierTest {
         assertThat(Models.articles().judgesSubject()).isFalse();
 
         boolean byTopic = false;
-        Session all = ParagraphClassifier.of(model).session();
-        Session fewer = ParagraphClassifier.of(any).session();
+        Session all = new Session(model);
+        Session fewer = new Session(any);
         for (String text : List.of("troops leave iraq", "read more", "the troops left", "")) {
             all.open(text);
             fewer.open(text);

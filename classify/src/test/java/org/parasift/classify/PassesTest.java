@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.legacy.LanguageNeutralScorer;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
@@ -46,14 +48,13 @@ class PassesTest {
             The page you requested could not be found. Please check the URL or go back to the homepage.
             """;
 
-    private static final List<BiFunction<ParagraphClassifier, Article, Object>> QUESTIONS = List.of(
+    private static final List<BiFunction<ParagraphClassifier, ArticleInput, Object>> QUESTIONS = List.of(
             ParagraphClassifier::classify,
             ParagraphClassifier::explain,
-            ParagraphClassifier::topic,
-            ParagraphClassifier::explainTopic,
-            (classifier, article) -> classifier.classifyText(article.text()),
-            (classifier, article) ->
-                    ArticleCleaner.of(classifier).clean(article).removed());
+            (classifier, input) -> classifier.delegate().score(input).topic(),
+            (classifier, input) -> classifier.delegate().score(input).topicReasons(),
+            ParagraphClassifier::classifyText,
+            (classifier, input) -> ArticleCleaner.of(classifier).clean(input).removed());
 
     @Test
     void noResultDependsOnWhatTheThreadAnalyzedBefore() {
@@ -85,16 +86,17 @@ class PassesTest {
 
     private static Object ask(ParagraphClassifier base, WebPage page, int options, int question) {
         ParagraphClassifier classifier = base;
+        ArticleContext input = ArticleContext.of(page.article());
         if ((options & 1) != 0) {
             classifier = classifier.anyTopic();
         }
         if ((options & 2) != 0) {
-            classifier = classifier.withTitle("Ceasefire talks at the United Nations");
+            input = input.withTitle(() -> "Ceasefire talks at the United Nations");
         }
         if ((options & 4) != 0) {
-            classifier = classifier.forPage(page);
+            input = input.withPage(page);
         }
-        return QUESTIONS.get(question).apply(classifier, page.article());
+        return QUESTIONS.get(question).apply(classifier, input);
     }
 
     @Test
@@ -104,7 +106,7 @@ class PassesTest {
         List<Explanation> explanations = List.of(
                 classifier.explain(ParagraphSplitter.split("a", OFF_TOPIC), 0),
                 classifier.explain(ParagraphSplitter.split("b", OFF_TOPIC_SPANISH), 0),
-                classifier.forPage(page).explain(page.article(), 0));
+                classifier.explain(page).get(0));
         assertThat(explanations).allSatisfy(why -> {
             assertThat(why.verdict().basis()).isEqualTo(Basis.SUBJECT);
             assertThat(why.verdict().decision()).isEqualTo(Decision.DROP);
@@ -155,7 +157,7 @@ class PassesTest {
 
     /** Wraps each line in a paragraph element, inside containers with the given class names. */
     private static WebPage page(String text, String classNames) {
-        WebPage.Builder builder = new WebPage.Builder();
+        PageBuilder builder = new PageBuilder();
         builder.open("div", classNames, true);
         int offset = 0;
         for (String line : text.lines().toList()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.features.internal.page.Page;
@@ -31,8 +32,8 @@ class RecurringLinesTest {
         return ParagraphClassifier.of(NEWS.with(NEWS.knowledge().with(LineMemory.of(keys, articles, ones))));
     }
 
-    private static List<Double> remembered(ParagraphClassifier classifier) {
-        return classifier.explain(ARTICLE, 1).reasons().stream()
+    private static List<Double> remembered(ParagraphClassifier classifier, String site) {
+        return classifier.explain(ArticleContext.of(ARTICLE).withSite(() -> site)).get(1).reasons().stream()
                 .filter(reason -> reason.feature().equals("memory:recurring"))
                 .map(Reason::value)
                 .toList();
@@ -42,28 +43,26 @@ class RecurringLinesTest {
     void aStoredLineIsPenalizedOnItsOwnSite() {
         ParagraphClassifier classifier =
                 remembering(new long[] {LineMemory.siteKey("a.example"), LineMemory.siteKey("")}, 6, 9);
-        assertThat(remembered(classifier.forSite(() -> "A.example"))).containsExactly(6.0);
-        assertThat(remembered(classifier.forSite(() -> "b.example"))).isEmpty();
-        assertThat(remembered(classifier)).as("site not known").containsExactly(9.0);
-        assertThat(classifier.forSite(() -> "b.example").classify(ARTICLE))
+        assertThat(remembered(classifier, "A.example")).containsExactly(6.0);
+        assertThat(remembered(classifier, "b.example")).isEmpty();
+        assertThat(remembered(classifier, "")).as("site not known").containsExactly(9.0);
+        assertThat(classifier.classify(ArticleContext.of(ARTICLE).withSite(() -> "b.example")))
                 .isEqualTo(ParagraphClassifier.builtIn().classify(ARTICLE));
     }
 
     @Test
     void aStoredLineWithoutASiteIsPenalizedEverywhere() {
         ParagraphClassifier classifier = remembering(new long[0], 5);
-        assertThat(remembered(classifier.forSite(() -> "b.example"))).containsExactly(5.0);
-        assertThat(remembered(classifier)).containsExactly(5.0);
+        assertThat(remembered(classifier, "b.example")).containsExactly(5.0);
+        assertThat(remembered(classifier, "")).containsExactly(5.0);
     }
 
     @Test
     void theSiteIsIgnoredWithoutAMemory() {
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
-        assertThat(classifier
-                        .forSite(() -> {
-                            throw new AssertionError("asked");
-                        })
-                        .classify(ARTICLE))
+        assertThat(classifier.classify(ArticleContext.of(ARTICLE).withSite(() -> {
+                    throw new AssertionError("asked");
+                })))
                 .isEqualTo(classifier.classify(ARTICLE));
     }
 }

@@ -133,7 +133,7 @@ class ScrapedPagesTest {
             Article article = ParagraphSplitter.split("", text);
             assertThat(classifier.classify(article)).map(Verdict::paragraph).isEqualTo(article.paragraphs());
             int end = 0;
-            for (Verdict segment : classifier.classifySegments(article)) {
+            for (Verdict segment : classifier.delegate().score(article).segments()) {
                 Paragraph span = segment.paragraph();
                 Paragraph line = article.paragraphs().get(span.index());
                 assertThat(span.start()).as("seed %d", seed).isBetween(Math.max(end, line.start()), span.end());
@@ -158,6 +158,7 @@ class ScrapedPagesTest {
     @Tag("slow")
     void repetitiveInputDoesNotTakeQuadraticTime(String part) {
         Article article = ParagraphSplitter.split("", part.repeat(40_000) + "\n\n[1]: /b");
-        assertThat(ParagraphClassifier.builtIn().classifySegments(article)).isNotEmpty();
+        assertThat(ParagraphClassifier.builtIn().delegate().score(article).segments())
+                .isNotEmpty();
     }
 }

@@ -109,8 +109,10 @@ class SegmentsTest {
     void theExplanationOfASegmentAddsUpToItsProbability() {
         Article article = ParagraphSplitter.split("", FLATTENED);
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
-        List<Explanation> explanations = classifier.explainSegments(article);
-        assertThat(explanations).map(Explanation::verdict).isEqualTo(classifier.classifySegments(article));
+        List<Explanation> explanations = classifier.delegate().score(article).segmentExplanations();
+        assertThat(explanations)
+                .map(Explanation::verdict)
+                .isEqualTo(classifier.delegate().score(article).segments());
         for (Explanation explanation : explanations) {
             double sum = explanation.reasons().stream()
                     .mapToDouble(Reason::contribution)
@@ -121,7 +123,8 @@ class SegmentsTest {
 
     @Test
     void restoresLineBreaksWithoutSplittingAtAbbreviations() {
-        Article restored = ParagraphClassifier.builtIn().restoreLineBreaks(ParagraphSplitter.split("", FLATTENED));
+        Article restored =
+                ParagraphClassifier.builtIn().delegate().restoreLineBreaks(ParagraphSplitter.split("", FLATTENED));
         assertThat(restored.text().lines())
                 .startsWith(STORY.get(0), STORY.get(1))
                 .contains(PROMPT);

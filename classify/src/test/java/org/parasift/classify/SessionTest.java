@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.text.Article;
 
@@ -27,7 +28,7 @@ class SessionTest {
     void agreesWithTheClassifierWhateverCameBefore() {
         for (Model model : MODELS) {
             ParagraphClassifier classifier = ParagraphClassifier.of(model);
-            Session session = classifier.session();
+            Session session = new Session(model);
             Random random = new Random(5);
             for (int i = 0; i < 200; i++) {
                 String text = TEXTS[random.nextInt(TEXTS.length)];
@@ -56,7 +57,7 @@ class SessionTest {
             Models.articles(), Models.trees(), Models.either(), Models.smoothed(), Models.again(), Models.bothAgain()
         }) {
             ParagraphClassifier classifier = ParagraphClassifier.of(model);
-            Session session = classifier.session();
+            Session session = new Session(model);
             Random random = new Random(7);
             for (int size = 1; size <= paragraphs.size(); size += 1 + size / 5) {
                 Article article = Article.of("a", paragraphs.subList(0, size));
@@ -93,7 +94,7 @@ class SessionTest {
     @Tag("slow")
     void classifyingATextAllocatesNothing() throws ReflectiveOperationException {
         for (Model model : MODELS) {
-            Session session = ParagraphClassifier.of(model).session();
+            Session session = new Session(model);
             char[][] texts = new char[TEXTS.length][];
             for (int i = 0; i < texts.length; i++) {
                 texts[i] = TEXTS[i].toCharArray();

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.text.site.SiteNames;
 import org.parasift.text.Article;
 
@@ -102,8 +103,8 @@ class SiteTemplatesTest {
         assertThat(cleaned.verdicts().get(1).basis()).isEqualTo(Basis.TEMPLATE);
         assertThat(cleaned.verdicts().get(1).probability("spam")).isCloseTo(0.95, within(1e-9));
         assertThat(cleaned.removed().get(0).reason()).isEqualTo("in 58 of 60 articles of this site");
-        assertThat(cleaned.template(1)).contains(template);
-        assertThat(cleaned.template(2)).isEmpty();
+        assertThat(CleaningResult.of(cleaned).template(1)).contains(template);
+        assertThat(CleaningResult.of(cleaned).template(2)).isEmpty();
         Explanation explanation = ParagraphClassifier.builtIn()
                 .withTemplates(SiteTemplates.of(List.of(template)))
                 .explain(ARTICLE, 1);
@@ -205,7 +206,7 @@ class SiteTemplatesTest {
                     .isEqualTo(Basis.JOINED_LINES);
             CleanedArticle cleaned = cleaner.clean(text);
             assertThat(cleaned.text()).isEqualTo(LEAD + "\n\n" + rest + "\n\n" + SENTENCE);
-            assertThat(cleaned.template(2)).isPresent();
+            assertThat(CleaningResult.of(cleaned).template(2)).isPresent();
         });
     }
 

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.text.Article;
 
 class TemplateLearnerTest {
@@ -67,7 +68,7 @@ class TemplateLearnerTest {
                 .withTemplates(templates)
                 .forSite(() -> SITE)
                 .clean(Article.of("", unseen));
-        assertThat(cleaned.template(3)).map(Template::match).contains(Template.Match.NAMES);
+        assertThat(CleaningResult.of(cleaned).template(3)).map(Template::match).contains(Template.Match.NAMES);
     }
 
     @Test
@@ -97,7 +98,7 @@ class TemplateLearnerTest {
                 .withTemplates(templates)
                 .forSite(() -> SITE)
                 .clean(Article.of("", quoting));
-        assertThat(cleaned.template(1)).map(Template::action).contains(Template.Action.DROP);
+        assertThat(CleaningResult.of(cleaned).template(1)).map(Template::action).contains(Template.Action.DROP);
     }
 
     @Test
@@ -112,7 +113,9 @@ class TemplateLearnerTest {
                 .containsExactly(tuple("Our members pay for this newsletter.", 20));
         ArticleCleaner cleaner =
                 StoredNetwork.cleaner().anyTopic().withTemplates(templates).forSite(() -> SITE);
-        assertThat(cleaner.clean(Article.of("", stories.get(0))).template(3)).isPresent();
+        assertThat(CleaningResult.of(cleaner.clean(Article.of("", stories.get(0))))
+                        .template(3))
+                .isPresent();
     }
 
     @Test

@@ -26,6 +26,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.file.ModelSections;
@@ -166,8 +168,7 @@ class UnrelatedTest {
     void fineTuningStillReceivesTheScoresOfTheNetwork() {
         List<Double> scores = new ArrayList<>();
         FineTuningInputs.extract(
-                ParagraphClassifier.of(MODEL),
-                ParagraphSplitter.split("", article(ADVERT)),
+                ArticleClassifier.of(MODEL).score(ParagraphSplitter.split("", article(ADVERT))),
                 (line, score, features, sparse) -> scores.add(score));
         assertThat(scores).containsExactly(-5.0, -5.0, -5.0, -5.0);
     }

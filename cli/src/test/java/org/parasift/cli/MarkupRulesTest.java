@@ -15,6 +15,7 @@ import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.io.ArticleIO;
+import org.parasift.io.internal.markup.MarkupChoice;
 
 /** Shows the benefit of the rules that change no benchmark page. If a new model no longer needs one, omit the rule. */
 class MarkupRulesTest {
@@ -61,10 +62,9 @@ class MarkupRulesTest {
 
     private static List<Verdict> classify(String html, MarkupModel markup) {
         WebPage page = ArticleIO.fromHtml(html);
-        return ParagraphClassifier.builtIn()
+        return MarkupChoice.of(markup)
+                .applyTo(ParagraphClassifier.builtIn())
                 .anyTopic()
-                .withMarkup(() -> markup)
-                .forPage(page)
-                .classify(page.article());
+                .classify(page);
     }
 }

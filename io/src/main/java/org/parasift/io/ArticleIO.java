@@ -163,7 +163,7 @@ public final class ArticleIO {
      * Writes a prediction for every paragraph as {@code parasift classify} does. For CSV and TSV, it first scans
      * the local files that have not been opened yet, and adds the column {@code title} if one is a press export in HTML,
      * Word or RTF. Without that column, the headline of such an export follows its paragraphs. So do the headline lines
-     * and fields that phrases decide, as in {@link org.parasift.classify.CleanedArticle#exportedLines}.
+     * and fields that phrases decide.
      *
      * @param documents the records, which are consumed but not closed
      * @param cleaner supplies the model and the phrase rules

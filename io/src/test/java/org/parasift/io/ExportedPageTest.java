@@ -8,6 +8,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.input.InputDocuments;
@@ -29,7 +30,7 @@ class ExportedPageTest {
             WebPage page = text.origin().page().orElseThrow();
             assertThat(page.article()).isEqualTo(text.article());
             assertThat(page.metadata()).isEqualTo(new PageMetadata("Talks resume", "", "2031-03-04", "", ""));
-            assertThat(page.losesArticles(paragraph -> false)).isFalse();
+            assertThat(ParsedPage.of(page).losesArticles(paragraph -> false)).isFalse();
 
             assertThat(text.origin().markup()).isEmpty();
             assertThat(JsonRecords.ok(text).toString()).doesNotContain("Talks resume");

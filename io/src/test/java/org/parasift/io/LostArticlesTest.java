@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.parts.markup.ParsedPage;
 
 class LostArticlesTest {
     private static final String PROSE = "The envoys met again and discussed the border. ".repeat(12);
@@ -24,6 +25,7 @@ class LostArticlesTest {
         """)
     void onlyManySimilarBlocksOfProseCount(String block, int copies, int keptParagraphs, boolean loses) {
         WebPage page = ArticleIO.fromHtml(block.replace("#", PROSE).repeat(copies));
-        assertThat(page.losesArticles(index -> index >= keptParagraphs)).isEqualTo(loses);
+        assertThat(ParsedPage.of(page).losesArticles(index -> index >= keptParagraphs))
+                .isEqualTo(loses);
     }
 }

@@ -14,6 +14,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
+import org.parasift.io.internal.markup.MarkupChoice;
 
 /** Specifies the kinds of story text in web pages that resemble boilerplate and that the built-in model must keep. */
 class PageStoryKindsTest {
@@ -108,9 +109,8 @@ class PageStoryKindsTest {
     }
 
     private static List<String> reasons(MarkupModel model, WebPage page, int block) {
-        ParagraphClassifier classifier =
-                ParagraphClassifier.builtIn().withMarkup(() -> model).forPage(page);
-        return classifier.explain(page.article(), block).reasons().stream()
+        ParagraphClassifier classifier = MarkupChoice.of(model).applyTo(ParagraphClassifier.builtIn());
+        return classifier.explain(page).get(block).reasons().stream()
                 .map(Reason::feature)
                 .toList();
     }

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Explanation;
+import org.parasift.classify.Markup;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.Outcome;
@@ -130,7 +131,7 @@ class WebPagesTest {
         long[] keys = {1};
         TopicModel rejectsAll = TopicModel.of(-5, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.5);
         Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(rejectsAll);
-        ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(MarkupModel::builtIn));
+        ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(Markup.BUILT_IN));
 
         CleanedArticle english = cleaner.clean(ArticleIO.fromHtml(full()));
         assertThat(english.outcome()).isEqualTo(Outcome.EMPTIED);
@@ -277,7 +278,7 @@ class WebPagesTest {
             WebPage page = ArticleIO.fromHtml(random.ints(random.nextInt(60), 0, pieces.size())
                     .mapToObj(pieces::get)
                     .collect(Collectors.joining()));
-            List<Explanation> all = ParagraphClassifier.builtIn().forPage(page).explain(page.article());
+            List<Explanation> all = ParagraphClassifier.builtIn().explain(page);
             assertThat(all).as("seed " + seed).hasSameSizeAs(page.article().paragraphs());
             for (Explanation why : all) {
                 double sum = why.reasons().stream().map(Reason::contribution).reduce(0.0, Double::sum);
@@ -356,8 +357,8 @@ class WebPagesTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         MarkupModel.builtIn().write(out);
         byte[] bytes = out.toByteArray();
-        MarkupModel read = MarkupModel.read(new ByteArrayInputStream(bytes));
-        assertThat(kept(CLEANER.with(own -> own.withMarkup(() -> read)), full()))
+        Markup read = Markup.read(new ByteArrayInputStream(bytes));
+        assertThat(kept(CLEANER.with(ParagraphClassifier.builtIn().anyTopic().withMarkup(read)), full()))
                 .isEqualTo(kept(CLEANER, full()));
         assertThatThrownBy(() -> MarkupModel.read(new ByteArrayInputStream(Arrays.copyOf(bytes, bytes.length - 9))))
                 .isInstanceOf(ModelFormatException.class);

@@ -26,6 +26,8 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.TemplateLearner;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.parts.template.ArticleLines;
 import org.parasift.classify.internal.parts.template.Candidates;
 import org.parasift.classify.internal.parts.template.ExampleArticles;
@@ -78,10 +80,7 @@ final class CorpusTemplates {
 
     /** Adds the recurring lines to the candidates. Returns the numbers of articles, sites, articles without a site and articles of the largest site. */
     private static Row countLines(ArticleScan corpus, Broadcast<SharedModel> model, Candidates candidates) {
-        Dataset<Row> lines = corpus.map(
-                LineAggregation.LINES,
-                articles -> articles.flatMap(text -> LineAggregation.rows(ArticleLines.of(
-                        text.templateSite(), article(text, model.value().classifier())))));
+        Dataset<Row> lines = corpus.map(LineAggregation.LINES, articles -> lineRows(articles, model.value()));
         lines.persist(StorageLevel.DISK_ONLY());
         try {
             Column unnamed = col("site").equalTo("");
@@ -101,11 +100,15 @@ final class CorpusTemplates {
         }
     }
 
+    private static Stream<Row> lineRows(Stream<InputDocument.Text> articles, SharedModel model) {
+        ArticleClassifier lines = ArticleClassifier.of(model.classifier().model());
+        return articles.flatMap(
+                text -> LineAggregation.rows(ArticleLines.of(text.templateSite(), article(text, lines))));
+    }
+
     /** Returns the lines that are counted: the blocks of a page, or a text with its line breaks restored. */
-    private static Article article(InputDocument.Text text, ParagraphClassifier classifier) {
-        return ArticlePages.of(text)
-                .map(WebPage::article)
-                .orElseGet(() -> classifier.restoreLineBreaks(text.article()));
+    private static Article article(InputDocument.Text text, ArticleClassifier lines) {
+        return ArticlePages.of(text).map(WebPage::article).orElseGet(() -> lines.restoreLineBreaks(text.article()));
     }
 
     private static Column orZero(Column aggregate) {
@@ -116,19 +119,20 @@ final class CorpusTemplates {
             Stream<InputDocument.Text> articles, ExampleArticles examples, SharedModel model) {
         ParagraphClassifier classifier =
                 model.classifier().withTemplates(SiteTemplates.NONE).anyTopic();
-        return articles.flatMap(text -> observe(text, examples, classifier).stream())
+        ArticleClassifier lines = ArticleClassifier.of(classifier.model());
+        return articles.flatMap(text -> observe(text, article(text, lines), examples, classifier).stream())
                 .map(CorpusTemplates::row);
     }
 
     private static List<Observation> observe(
-            InputDocument.Text text, ExampleArticles examples, ParagraphClassifier classifier) {
+            InputDocument.Text text, Article article, ExampleArticles examples, ParagraphClassifier classifier) {
         String site = text.templateSite();
-        Article article = article(text, classifier);
         if (!examples.contains(site, article)) {
             return List.of();
         }
-        ParagraphClassifier own = ArticlePages.of(text).map(classifier::forPage).orElse(classifier);
-        List<Verdict> verdicts = own.forSite(() -> site).classify(article);
+        ArticleContext input = ArticleContext.of(article).withSite(() -> site);
+        List<Verdict> verdicts =
+                classifier.classify(ArticlePages.of(text).map(input::withPage).orElse(input));
         return examples.observe(
                 site, article, verdicts, classifier.model().policy().dropLabel());
     }

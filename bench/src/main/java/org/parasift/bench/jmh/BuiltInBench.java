@@ -8,7 +8,7 @@ import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.BenchText;
 import org.parasift.bench.text.NewsText;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.text.Article;
@@ -26,7 +26,7 @@ public class BuiltInBench {
     private final long bytes =
             BenchText.utf8Bytes(articles.stream().map(Article::text).toList());
     private final ParagraphClassifier classifier = ParagraphClassifier.builtIn();
-    private final Session session = classifier.session();
+    private final Session session = new Session(classifier.model());
     private final FeatureExtractor extractor =
             classifier.model().recipe().compile(ModelImpl.of(classifier.model()).knowledge());
     private final long tokens = articles.stream()

@@ -10,7 +10,7 @@ import org.parasift.bench.text.LabelledText;
 import org.parasift.bench.text.NewsText;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.parts.network.ForwardPass;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
@@ -43,7 +43,7 @@ public class NetworkBench {
             NetworkRows.networkOf(ParagraphClassifier.builtIn().model()).orElseThrow();
     final ParagraphClassifier linear = ParagraphClassifier.of(
             SameWeights.of(LabelledText.generatedUpTo(500_000)).ours());
-    private final Session linearSession = linear.session();
+    private final Session linearSession = new Session(linear.model());
     private final Tokens tokens = new Tokens();
     private final Page page = new Page();
     private final TextEncoder encoder = new TextEncoder(network.vectors());

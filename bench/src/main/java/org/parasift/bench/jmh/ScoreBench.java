@@ -9,7 +9,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
+import org.parasift.classify.internal.classifier.Session;
 import org.tribuo.Prediction;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
@@ -28,7 +28,7 @@ public class ScoreBench {
     final List<LabelledText> texts = LabelledText.generatedUpTo(4_000_000);
     final SameWeights weights = SameWeights.of(texts);
     private final ParagraphClassifier classifier = ParagraphClassifier.of(weights.ours());
-    private final Session session = classifier.session();
+    private final Session session = new Session(classifier.model());
     private final TribuoPipeline universal = new TribuoPipeline(new UniversalTokenizer());
     private final long bytes = LabelledText.utf8Bytes(texts);
 

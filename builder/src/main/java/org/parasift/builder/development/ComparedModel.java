@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Map;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Markup;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
@@ -73,10 +74,9 @@ public final class ComparedModel {
     ParagraphClassifier load() throws IOException {
         ByteArrayInputStream in = new ByteArrayInputStream(file);
         if (kind == Kind.TEXT) {
-            return ParagraphClassifier.of(ModelFile.read(in)).withMarkup(MarkupModel::builtIn);
+            return ParagraphClassifier.of(ModelFile.read(in)).withMarkup(Markup.BUILT_IN);
         }
-        MarkupModel markup = MarkupModel.read(in);
-        return ParagraphClassifier.builtIn().withMarkup(() -> markup);
+        return ParagraphClassifier.builtIn().withMarkup(Markup.read(in));
     }
 
     /**

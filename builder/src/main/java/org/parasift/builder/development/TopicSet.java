@@ -78,8 +78,7 @@ record TopicSet(String title, String file) implements DevelopmentSet {
     }
 
     private static Prediction decision(ComparedModel model, Example row) {
-        CleanedArticle cleaned =
-                ArticleCleaner.of(row.configure(model.classifier())).clean(row.article());
+        CleanedArticle cleaned = ArticleCleaner.of(model.classifier()).clean(row.input());
         double onTopic = topicProbability(cleaned);
         String label = cleaned.isDroppedAsOffTopic() ? NewsData.SPAM : NewsData.ON_TOPIC;
         return new Prediction(row, label, List.of(onTopic, 1 - onTopic));

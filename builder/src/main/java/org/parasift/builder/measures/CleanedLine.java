@@ -18,7 +18,7 @@ public record CleanedLine(Example row, Verdict verdict, boolean removed, int kep
 
     /** Cleans each article with its site and title, and returns the rows that count, grouped by article. */
     public static List<CleanedLine> of(ArticleCleaner cleaner, List<Example> rows) {
-        return clean(rows, first -> cleaner.with(first::configure).clean(first.article()));
+        return clean(rows, first -> cleaner.clean(first.input()));
     }
 
     /**

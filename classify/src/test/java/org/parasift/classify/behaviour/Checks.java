@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 
 /** Cleans samples and counts the mistakes. A line that is only partly removed is neither kept nor removed. */
 final class Checks {
@@ -105,7 +106,7 @@ final class Checks {
 
     private List<Effect> clean(Sample sample) {
         String text = sample.text();
-        BitSet removed = cleaner.clean(text).removedOffsets();
+        BitSet removed = CleaningResult.of(cleaner.clean(text)).removedOffsets();
         List<Effect> effects = new ArrayList<>();
         int start = 0;
         for (String line : sample.lines()) {

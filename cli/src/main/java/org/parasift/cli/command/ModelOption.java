@@ -249,7 +249,11 @@ public final class ModelOption {
         read = anyTopic ? read.anySubject() : read;
         read = mostProbable ? read.withLabelThresholds(List.of()) : read;
         read = namesLabelOfData && CleaningLabels.applyTo(read) ? read : withDropLabels(read);
-        cleaningRefusal = DropLabelRequirement.refusal(read.manifest(), read.labels(), "pass --drop-label spam")
+        cleaningRefusal = DropLabelRequirement.refusal(
+                        read.manifest(),
+                        read.labels(),
+                        "run: parasift train DATA --drop-label spam -o cleaner.psm",
+                        "pass --drop-label spam")
                 .map(message -> shown() + ": " + message);
         return withTemplates(withDropThreshold(read), console);
     }

@@ -168,7 +168,7 @@ public final class LabelApi implements AutoCloseable {
         ArrayNode paragraphs = answer.putArray("paragraphs");
         rows.forEach(row -> given(paragraphs.addObject().put("text", row.text()).put("proposed", ON_TOPIC), row));
         if (!blind) {
-            Suggestions.addTo(answer, first.configure(training.lesson().classifier()), first.article());
+            Suggestions.addTo(answer, training.lesson().classifier(), first.input());
         }
         return answer;
     }

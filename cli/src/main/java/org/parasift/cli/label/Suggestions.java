@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Explanation;
@@ -33,15 +34,15 @@ final class Suggestions {
     private Suggestions() {}
 
     /** Adds the suggestions to an article's JSON. In an off-topic article, {@code own} applies if the story is kept. */
-    static void addTo(ObjectNode json, ParagraphClassifier classifier, Article article) {
-        List<Verdict> verdicts = classifier.classify(article);
+    static void addTo(ObjectNode json, ParagraphClassifier classifier, ArticleInput input) {
+        List<Verdict> verdicts = classifier.classify(input);
         boolean offTopic =
                 verdicts.stream().anyMatch(verdict -> isDropped(verdict) && verdict.basis() == Basis.SUBJECT);
         boolean unsupported =
                 verdicts.stream().allMatch(verdict -> verdict.basis().isUnreadable());
         json.put("offTopic", offTopic).put("unsupported", unsupported);
-        IntFunction<List<String>> around = CONTEXT.of(article);
-        for (Explanation own : classifier.anyTopic().explain(article)) {
+        IntFunction<List<String>> around = CONTEXT.of(input.article());
+        for (Explanation own : classifier.anyTopic().explain(input)) {
             int index = own.verdict().paragraph().index();
             ObjectNode to = (ObjectNode) json.get("paragraphs").get(index);
             put(own.verdict(), reason(own, around), offTopic ? to.putObject("own") : to);

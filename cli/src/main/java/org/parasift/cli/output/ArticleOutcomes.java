@@ -8,6 +8,7 @@ import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.document.Origin;
@@ -55,7 +56,8 @@ public final class ArticleOutcomes {
     public synchronized void checkPage(InputDocument.Text text, CleanedArticle result) {
         Origin origin = text.origin();
         if (origin.markup()
-                .filter(page -> page.article().equals(result.original()) && page.losesArticles(result::isRemoved))
+                .filter(page -> page.article().equals(result.original())
+                        && ParsedPage.of(page).losesArticles(result::isRemoved))
                 .isPresent()) {
             String file = InputFiles.shown(origin.file());
             unsplit.add(

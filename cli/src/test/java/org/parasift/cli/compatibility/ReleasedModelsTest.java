@@ -21,13 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.parasift.classify.ArticleInput;
+import org.parasift.classify.Markup;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
-import org.parasift.classify.internal.model.MarkupModel;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.io.ArticleIO;
-import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
 /** The built-in models of all releases, read from the git history, must keep their recorded predictions. */
@@ -89,7 +90,7 @@ class ReleasedModelsTest {
     /** The expected probability is the output of release 0.3.0. */
     @Test
     void aShortLineAmongCommentsKeepsItsScore() throws IOException, InterruptedException {
-        MarkupModel markup = MarkupModel.read(resource("9c881a35", "markup.psm"));
+        Markup markup = Markup.read(resource("9c881a35", "markup.psm"));
         WebPage page;
         try (InputStream html =
                 Objects.requireNonNull(getClass().getResourceAsStream("/released-models/comments.html"))) {
@@ -97,9 +98,8 @@ class ReleasedModelsTest {
         }
         List<Verdict> predictions = ParagraphClassifier.of(ModelFile.read(resource("9c881a35", "news.psm")))
                 .anyTopic()
-                .withMarkup(() -> markup)
-                .forPage(page)
-                .classify(page.article());
+                .withMarkup(markup)
+                .classify(page);
         assertThat(predictions.get(predictions.size() - 1).probability("spam")).isCloseTo(0.620440, within(1e-6));
     }
 
@@ -136,12 +136,12 @@ class ReleasedModelsTest {
                 .collect(Collectors.joining());
         WebPage page = ArticleIO.fromHtml("<html><body><nav><a href=/>Home</a></nav><article><h1>Staff leave Iraq</h1>"
                 + paragraphs + "</article><footer>All rights reserved</footer></body></html>");
-        MarkupModel markup = MarkupModel.read(resource(markupRelease(release), "markup.psm"));
-        describe("html", classifier.withMarkup(() -> markup).forPage(page), page.article(), found);
+        Markup markup = Markup.read(resource(markupRelease(release), "markup.psm"));
+        describe("html", classifier.withMarkup(markup), page, found);
         WebPage bare = ArticleIO.fromHtml(paragraphs);
-        describe("bare-html", classifier.withMarkup(() -> markup).forPage(bare), bare.article(), found);
+        describe("bare-html", classifier.withMarkup(markup), bare, found);
         if (RELEASES.indexOf(release) >= RELEASES.indexOf(FIRST_WITH_UNRELATED_PASS)) {
-            describeUnrelated(classifier.withMarkup(() -> markup), found);
+            describeUnrelated(classifier.withMarkup(markup), found);
         }
         return found;
     }
@@ -151,7 +151,7 @@ class ReleasedModelsTest {
         describe("soft-story", classifier.anyTopic(), text(UnrelatedTexts.SOFT_STORY), into);
         for (String element : List.of("p", "blockquote", "li")) {
             WebPage page = ArticleIO.fromHtml(UnrelatedTexts.page(element));
-            describe("gossip-in-" + element, classifier.forPage(page), page.article(), into);
+            describe("gossip-in-" + element, classifier, page, into);
         }
     }
 
@@ -160,11 +160,12 @@ class ReleasedModelsTest {
         return List.of("09d27df", "d938787").contains(release) ? "af170ad8" : release;
     }
 
-    private static Article text(String text) {
-        return ParagraphSplitter.split("", text);
+    private static ArticleInput text(String text) {
+        return ArticleContext.of(ParagraphSplitter.split("", text));
     }
 
-    private static void describe(String input, ParagraphClassifier classifier, Article article, List<String> into) {
+    private static void describe(
+            String input, ParagraphClassifier classifier, ArticleInput article, List<String> into) {
         for (Verdict verdict : classifier.classify(article)) {
             into.add(String.format(
                     Locale.ROOT,

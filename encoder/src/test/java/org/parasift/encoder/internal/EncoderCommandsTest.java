@@ -71,6 +71,11 @@ class EncoderCommandsTest {
         assertThat(predict().output()).isEqualTo("1\n2\n3\n");
         assertThat(ParagraphClassifier.load(model).classifyText("merger").label())
                 .isEqualTo("2");
+        ParagraphClassifier classifier = ParagraphClassifier.load(model);
+        List<String> texts = table().lines().toList();
+        assertThat(classifier.classifyTexts(texts))
+                .isEqualTo(texts.stream().map(classifier::classifyText).toList());
+        assertThat(classifier.explainText("merger").verdict()).isEqualTo(classifier.classifyText("merger"));
         assertThat(ModelOption.bytes(ModelFile.read(model))).isEqualTo(Files.readAllBytes(model));
         assertThat(run("goal\n\nbank\n", "clean", "-", "-m", model, "--drop-label=2")
                         .output())

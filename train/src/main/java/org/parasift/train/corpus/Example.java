@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.ArticleInput;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.internal.data.Site;
 import org.parasift.text.Article;
@@ -34,7 +35,7 @@ public record Example(
      * @param title the article's title, or an empty string
      * @param site the site that fields such as {@code url} imply, or an empty string. If templates may also name the
      *     article's {@linkplain Site#literal literal site}, that follows after the character U+001F. {@link
-     *     ParagraphClassifier#forSite} accepts both forms, and {@link Example#templateSite} returns only the first name.
+     *     Example#input} accepts both forms, and {@link Example#templateSite} returns only the first name.
      * @param accepted whether the label is a model's suggestion that the user accepted in bulk
      */
     public record Metadata(String title, String site, boolean accepted) {
@@ -70,9 +71,9 @@ public record Example(
         return new Example(Article.of(id, List.of(text)), 0, label, "", Sure.YES, site, 0);
     }
 
-    /** Supplies the article's site and title to a classifier, as cleaning does. */
-    public ParagraphClassifier configure(ParagraphClassifier classifier) {
-        return classifier.forSite(templateSiteSupplier()).withTitle(metadata::title);
+    /** Returns the article with its site and title, as cleaning passes them to a classifier. */
+    public ArticleInput input() {
+        return ArticleContext.of(article).withSite(templateSiteSupplier()).withTitle(metadata::title);
     }
 
     /** Returns the site whose templates apply: that of the site column, or else the one that cleaning would find. */

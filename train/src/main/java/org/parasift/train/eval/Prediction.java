@@ -71,7 +71,7 @@ public record Prediction(
 
     private static List<Prediction> ofArticle(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
         Example first = rows.get(0);
-        List<Verdict> verdicts = first.configure(classifier).classify(first.article());
+        List<Verdict> verdicts = classifier.classify(first.input());
         DecisionPolicy policy = classifier.model().policy();
         return rows.stream()
                 .map(row -> ofVerdict(row, verdicts.get(row.paragraph()), labels, policy))

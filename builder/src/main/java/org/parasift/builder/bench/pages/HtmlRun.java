@@ -24,10 +24,12 @@ import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.builder.measures.PageFolds;
 import org.parasift.builder.measures.PageScore;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.JsonWriter;
+import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.train.internal.markup.LabelledPage;
 import org.parasift.train.internal.markup.MarkupTraining;
 import org.parasift.train.internal.text.Hashes;
@@ -91,8 +93,9 @@ public final class HtmlRun {
                 .mapToObj(fold -> training.fit(page -> page.fold(FOLDS) != fold, Map.of()))
                 .toList();
         ArticleCleaner anyTopic = ArticleCleaner.builtIn().anyTopic();
+        List<ArticleCleaner> byFold = models.stream().map(HtmlRun::cleanerWith).toList();
         for (LabelledPage page : pages) {
-            ArticleCleaner heldOut = anyTopic.with(own -> own.withMarkup(() -> models.get(page.fold(FOLDS))));
+            ArticleCleaner heldOut = byFold.get(page.fold(FOLDS));
             add(OURS, page.id(), heldOut.clean(page.page()).text());
             add(
                     OURS + " --body-only",
@@ -103,7 +106,7 @@ public final class HtmlRun {
                     page.id(),
                     anyTopic.textOnly().clean(page.page()).text());
         }
-        measureRules(anyTopic, models);
+        measureRules(models);
         addStored(TRAFILATURA, data.resolve(FILES.get(2)));
         addStored("Readability 0.6.0", data.resolve(FILES.get(3)));
         texts.forEach((system, own) -> results.put(
@@ -113,19 +116,24 @@ public final class HtmlRun {
                         .toList()));
     }
 
+    private static ArticleCleaner cleanerWith(MarkupModel model) {
+        return ArticleCleaner.of(MarkupChoice.of(model).applyTo(ParagraphClassifier.builtIn()))
+                .anyTopic();
+    }
+
     /** Cleans the pages without each hand-set rule, and records what changes. */
-    private void measureRules(ArticleCleaner cleaner, List<MarkupModel> models) {
+    private void measureRules(List<MarkupModel> models) {
         Map<String, String> withAll = texts.getOrDefault(OURS, Map.of());
         for (FixedRule rule : FixedRule.values()) {
             if (rule.isForMarkup()) {
-                List<MarkupModel> without =
-                        models.stream().map(model -> model.without(rule)).toList();
+                List<ArticleCleaner> without = models.stream()
+                        .map(model -> cleanerWith(model.without(rule)))
+                        .toList();
                 double[] change = new double[4];
                 for (LabelledPage page : pages) {
                     String with = withAll.getOrDefault(page.id(), "");
-                    String text = cleaner.with(own -> own.withMarkup(() -> without.get(page.fold(FOLDS))))
-                            .clean(page.page())
-                            .text();
+                    String text =
+                            without.get(page.fold(FOLDS)).clean(page.page()).text();
                     if (!text.equals(with)) {
                         change[0]++;
                         change[1] += text.length() - with.length();

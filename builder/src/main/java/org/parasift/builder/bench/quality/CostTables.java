@@ -17,6 +17,7 @@ import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.io.ArticleIO;
+import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.text.Article;
 import org.parasift.train.internal.markup.LabelledPage;
 
@@ -122,7 +123,7 @@ final class CostTables {
     }
 
     private static Consumer<String> pageCleaner(MarkupModel model) {
-        ArticleCleaner cleaner = ArticleCleaner.builtIn().with(classifier -> classifier.withMarkup(() -> model));
+        ArticleCleaner cleaner = ArticleCleaner.of(MarkupChoice.of(model).applyTo(ParagraphClassifier.builtIn()));
         return html -> cleaner.clean(ArticleIO.fromHtml(html)).text();
     }
 

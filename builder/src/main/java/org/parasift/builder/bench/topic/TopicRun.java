@@ -130,7 +130,7 @@ public final class TopicRun {
     }
 
     private Topic topic(String title, String text) {
-        return cleaner.withTitle(() -> title).clean(text).topic().orElse(Topic.NOT_CHECKED);
+        return cleaner.withTitle(title).clean(text).topic().orElse(Topic.NOT_CHECKED);
     }
 
     private static Table testSet(List<Result> results) {

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.MarkupRows;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.PageMetadata;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.format.BuiltIn;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
@@ -27,12 +25,14 @@ import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.parts.markup.BlockModel;
 import org.parasift.classify.internal.parts.markup.BlockRows;
+import org.parasift.classify.internal.parts.markup.PageBuilder;
+import org.parasift.classify.internal.parts.markup.ParsedPage;
 import org.parasift.classify.internal.parts.markup.WordingScore;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 
 /**
  * Separates the story of a web page from its boilerplate by markup, layout and wording, in any language. Two stages of
- * boosted trees give each block the log-odds of spam. Immutable and thread-safe; see {@link ParagraphClassifier#withMarkup}.
+ * boosted trees give each block the log-odds of spam. Immutable and thread-safe.
  */
 public final class MarkupModel {
     private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "WORD", "OMIT", "MANI");
@@ -83,7 +83,7 @@ public final class MarkupModel {
     }
 
     private static MarkupModel validated(BlockModel blocks, Map<String, String> manifest) {
-        WebPage page = new WebPage.Builder().build("", "", PageMetadata.NONE, List.of(), "", "");
+        ParsedPage page = new PageBuilder().build("", "", PageMetadata.NONE, List.of(), "", "");
         BlockRows empty = blocks.rows(page.tree());
         Ensemble first = blocks.first();
         Ensemble second = blocks.second();

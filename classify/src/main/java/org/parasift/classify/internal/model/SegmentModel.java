@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.model;
 
 import java.util.Map;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.legacy.TreeModels;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.parts.segmenter.GapModel;
@@ -9,7 +8,7 @@ import org.parasift.classify.internal.parts.segmenter.Segmenter;
 
 /**
  * The part of the built-in model that finds missing and misplaced line breaks, and boilerplate inside a line. Immutable
- * and thread-safe. See {@link ParagraphClassifier#classifySegments} for its results.
+ * and thread-safe. See {@code CleanedArticle.segments} for its results.
  */
 public final class SegmentModel {
     private final Segmenter segmenter;

@@ -14,7 +14,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.text.Article;
 
@@ -62,7 +62,7 @@ class BuiltInTest {
             paragraph.toString().lines().forEach(lines::add);
             List<List<String>> shapes = size < 1100 && size % 3 == 0 ? List.of(lines, singles) : List.of(lines);
             for (List<String> paragraphs : shapes) {
-                Session session = classifier.session();
+                Session session = new Session(classifier.model());
                 session.open(Article.of("size" + size, paragraphs));
                 for (int p = 0; p < session.paragraphs(); p++) {
                     session.classify(p);

@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
-import org.parasift.classify.FineTuningInputs;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -37,7 +38,7 @@ class FineTuningTest {
     private static FineTuning random(long seed, double scale) {
         SplittableRandom random = new SplittableRandom(seed);
         Map<Long, Double> weights = new TreeMap<>();
-        FineTuningInputs.extract(ParagraphClassifier.of(BASE), ARTICLE, (paragraph, score, features, sparse) -> {
+        FineTuningInputs.extract(ArticleClassifier.of(BASE).score(ARTICLE), (paragraph, score, features, sparse) -> {
             for (int i = 0; i < features.size(); i++) {
                 weights.put(features.key(i), random.nextDouble(-0.1, 0.1));
             }

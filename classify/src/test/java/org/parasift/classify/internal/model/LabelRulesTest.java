@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.features.internal.page.Page;
@@ -49,7 +49,7 @@ class LabelRulesTest {
     void thresholdsChangeOnlyTheLabel() {
         Model model = MODEL.withDropLabels(List.of("gossip")).withLabelThresholds(List.of(0.3, 0.1, 0.6));
         Verdict verdict = afterStoring(model);
-        Session session = ParagraphClassifier.of(model).session();
+        Session session = new Session(model);
         session.open(TEXT);
 
         assertThat(verdict.label()).isEqualTo("gossip");

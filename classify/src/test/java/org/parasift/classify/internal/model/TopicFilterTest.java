@@ -17,6 +17,7 @@ import org.parasift.classify.Outcome;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
 import org.parasift.features.internal.page.Page;
@@ -53,11 +54,11 @@ class TopicFilterTest {
 
     @Test
     void theTitleDecidesTheTopic() {
-        CleanedArticle kept = cleaner.withTitle(() -> "Talks on sanctions").clean(STORY);
+        CleanedArticle kept = cleaner.withTitle("Talks on sanctions").clean(STORY);
         assertThat(status(kept)).isEqualTo(Topic.Status.ON_TOPIC);
         assertThat(kept.verdicts()).allMatch(verdict -> verdict.decision() == Decision.KEEP);
 
-        CleanedArticle dropped = cleaner.withTitle(() -> "Talks on cricket").clean(STORY);
+        CleanedArticle dropped = cleaner.withTitle("Talks on cricket").clean(STORY);
         assertThat(status(dropped)).isEqualTo(Topic.Status.OFF_TOPIC);
         assertThat(dropped.outcome()).isEqualTo(Outcome.EMPTIED);
         assertThat(dropped.verdicts()).allMatch(verdict -> verdict.basis() == Basis.SUBJECT);
@@ -76,22 +77,16 @@ class TopicFilterTest {
     void theThresholdMovesTheCut() {
         assertThat(cleaner.topicThreshold(0.26).clean(STORY).text()).isEqualTo(STORY);
         assertThat(cleaner.topicThreshold(0.27).clean(STORY).text()).isBlank();
-        assertThat(cleaner.topicThreshold(1)
-                        .withTitle(() -> "sanctions")
-                        .clean(STORY)
-                        .text())
+        assertThat(cleaner.topicThreshold(1).withTitle("sanctions").clean(STORY).text())
                 .isBlank();
-        assertThat(cleaner.topicThreshold(0)
-                        .withTitle(() -> "cricket")
-                        .clean(STORY)
-                        .text())
+        assertThat(cleaner.topicThreshold(0).withTitle("cricket").clean(STORY).text())
                 .isEqualTo(STORY);
         assertThatThrownBy(() -> cleaner.topicThreshold(1.5)).hasMessageContaining("1.5");
     }
 
     @Test
     void withoutTheFilterTheTopicIsStillReported() {
-        CleanedArticle result = cleaner.withTitle(() -> "cricket").anyTopic().clean(STORY);
+        CleanedArticle result = cleaner.withTitle("cricket").anyTopic().clean(STORY);
         assertThat(status(result)).isEqualTo(Topic.Status.OFF_TOPIC);
         assertThat(result.text()).isEqualTo(STORY);
         assertThat(cleaner.anyTopic().clean(STORY).verdicts()).allMatch(verdict -> verdict.decision() == Decision.KEEP);
@@ -101,15 +96,16 @@ class TopicFilterTest {
     void otherLanguagesAreNotChecked() {
         String russian =
                 "Министры иностранных дел встретились в понедельник в столице после нескольких недель задержки.";
-        CleanedArticle result = cleaner.withTitle(() -> "cricket").clean(russian);
+        CleanedArticle result = cleaner.withTitle("cricket").clean(russian);
         assertThat(result.topic()).contains(Topic.NOT_CHECKED);
         assertThat(result.text()).isEqualTo(russian);
     }
 
     @Test
     void reasonsAddUpToTheTopicScore() {
-        Explanation why =
-                ParagraphClassifier.of(MODEL).withTitle(() -> "cricket").explain(ParagraphSplitter.split("", STORY), 0);
+        Explanation why = ParagraphClassifier.of(MODEL)
+                .explain(ArticleContext.of(ParagraphSplitter.split("", STORY)).withTitle(() -> "cricket"))
+                .get(0);
         assertThat(why.output()).isEqualTo(UnitScorer.TOPIC);
         assertThat(why.reasons().stream().mapToDouble(Reason::contribution).sum())
                 .isCloseTo(why.score(), within(1e-9));

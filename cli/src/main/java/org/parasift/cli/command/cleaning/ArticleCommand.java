@@ -109,7 +109,7 @@ abstract class ArticleCommand extends BaseCommand {
     /** Adds templates to those of the model. */
     final void addTemplates(SiteTemplates more) {
         classifier = classifier.withTemplates(classifier.model().templates().plus(more));
-        cleaner = cleaner.with(own -> classifier);
+        cleaner = cleaner.with(classifier);
     }
 
     /** Describes the inputs, models and rules, which must match to resume a run. */

@@ -19,7 +19,7 @@ final class ArticlePredictions {
 
         synchronized List<Verdict> verdicts(InputDocument.Text article, ParagraphClassifier classifier) {
             if (verdicts == null) {
-                verdicts = article.configure(classifier).classify(article.article());
+                verdicts = classifier.classify(article.input());
             }
             return verdicts;
         }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.ModelOption;
@@ -114,7 +114,7 @@ sealed interface TextPredictor {
 
         @Override
         public PredictedRows.Result predict(InputDocument.Text text) {
-            return result(text.configure(classifier).classifyText(text.article()));
+            return result(classifier.classifyText(text.input()));
         }
 
         @Override
@@ -131,7 +131,7 @@ sealed interface TextPredictor {
                     || !manifest().getOrDefault("version.parasift", "").matches("[01]\\..*")) {
                 return PredictedRows.Result.NONE;
             }
-            Session session = classifier.session();
+            Session session = new Session(classifier.model());
             session.open("");
             String label = labels().get(session.classify(0));
             return new PredictedRows.Result(List.of(label), name -> session.probability(labels().indexOf(name)));

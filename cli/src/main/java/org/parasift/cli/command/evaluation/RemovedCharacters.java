@@ -46,7 +46,7 @@ record RemovedCharacters(SortedMap<String, Counts> byLabel) {
 
     private static Stream<Map.Entry<String, Counts>> count(ArticleCleaner cleaner, List<Example> rows) {
         Example first = rows.get(0);
-        CleanedArticle cleaned = cleaner.with(first::configure).clean(first.article());
+        CleanedArticle cleaned = cleaner.clean(first.input());
         Map<Integer, Long> dropped = cleaned.segments().stream()
                 .filter(segment -> segment.decision() == Decision.DROP)
                 .collect(Collectors.groupingBy(segment -> segment.paragraph().index(), Collectors.counting()));

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Basis;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.ParagraphClassifier;
@@ -17,7 +16,8 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.classifier.ArticleScoring;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -37,16 +37,14 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
     /** Returns the summary of an article, followed by a blank line. */
     public String of(InputDocument.Text document) {
         Article article = document.article();
-        ParagraphClassifier configured = document.configure(classifier);
-        CleanedArticle cleaned =
-                wholeLines.applyTo(ArticleCleaner.of(configured)).clean(article);
-        Optional<Topic> topic = configured.topic(article);
+        CleaningResult cleaned = CleaningResult.of(document.clean(wholeLines.applyTo(ArticleCleaner.of(classifier))));
+        ArticleScoring scoring = cleaned.scoring();
+        Optional<Topic> topic = cleaned.topic();
         StringBuilder text = new StringBuilder(line(document.id()
                 + topic.map(found -> " (topic: " + describe(found) + ")").orElse("")));
         if (topic.isPresent() && topic.get().probability().isPresent()) {
-            String name =
-                    ModelImpl.of(configured.model()).topicModel().orElseThrow().name();
-            text.append(detail(ContributionList.inLine(configured.explainTopic(article), name, room())));
+            String name = scoring.model().topicModel().orElseThrow().name();
+            text.append(detail(ContributionList.inLine(scoring.topicReasons(), name, room())));
         }
         Map<Integer, List<RemovedSpan>> removed = cleaned.removed().stream()
                 .collect(
@@ -72,7 +70,7 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
             // The paragraph's own features do not explain a template, or an article that the topic filter drops.
             boolean isOverruled =
                     verdict.basis() == Basis.TEMPLATE || (topic.isPresent() && verdict.basis() == Basis.SUBJECT);
-            text.append(detail(isOverruled ? reason : withFeatures(reason, configured.explain(article, index))));
+            text.append(detail(isOverruled ? reason : withFeatures(reason, scoring.explanation(index))));
         }
         if (shown.size() < all) {
             long others = removed.keySet().stream()
@@ -93,7 +91,7 @@ public record ArticleSummary(ParagraphClassifier classifier, WholeLinesOption wh
                 + (classifier.model().judgesSubject() ? "" : "; the topic filter is disabled");
     }
 
-    private static String reason(CleanedArticle cleaned, int index, List<RemovedSpan> removed) {
+    private static String reason(CleaningResult cleaned, int index, List<RemovedSpan> removed) {
         if (removed.isEmpty()) {
             return cleaned.decisionReason(index).orElse("");
         }

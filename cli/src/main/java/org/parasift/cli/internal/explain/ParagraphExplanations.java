@@ -8,8 +8,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Basis;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
@@ -20,6 +20,8 @@ import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleScoring;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
@@ -74,26 +76,26 @@ public final class ParagraphExplanations {
                     all == 1 ? "0, it has one paragraph" : "0 to " + (all - 1));
         }
         StringBuilder text = new StringBuilder();
-        ParagraphClassifier configured = document.configure(classifier);
-        CleanedArticle filtered = ArticleCleaner.of(configured).wholeLines().clean(article);
+        ArticleInput input = document.input();
+        ArticleCleaner cleaner = ArticleCleaner.of(classifier);
+        CleaningResult filtered = CleaningResult.of(cleaner.wholeLines().clean(input));
         List<Verdict> verdicts = filtered.verdicts();
-        Optional<Topic> topic = configured.topic(article);
-        topic.ifPresent(found -> explainTopic(text, document, configured, found));
+        Optional<Topic> topic = filtered.topic();
+        topic.ifPresent(found -> explainTopic(text, document, filtered.scoring(), found));
         // Older models have no topic model; their topic score is explained with each paragraph.
-        ParagraphClassifier own = topic.isPresent() ? configured.anyTopic() : configured;
-        CleanedArticle cleaned = wholeLines.applyTo(ArticleCleaner.of(own)).clean(article);
-        Map<Integer, String> segments = explainSegments(document, own, cleaned);
+        ArticleCleaner own = topic.isPresent() ? cleaner.anyTopic() : cleaner;
+        CleaningResult cleaned = CleaningResult.of(wholeLines.applyTo(own).clean(input));
+        Map<Integer, String> segments = explainSegments(document, cleaned);
         IntFunction<List<String>> around = context.of(article);
         boolean isFiltered =
                 topic.isPresent() && verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT);
         // A single paragraph that passes the topic filter can still get its score from the topic.
         boolean passesFilter = topic.isPresent() && topic.get().status() != Topic.Status.OFF_TOPIC;
-        ParagraphClassifier explained = passesFilter ? configured : own;
-        CleanedArticle unfiltered = ArticleCleaner.of(own).wholeLines().clean(article);
-        Map<Paragraph, String> reasons =
-                hasNetwork(classifier.model()) ? removalReasons(passesFilter ? filtered : unfiltered) : Map.of();
-        for (Explanation why :
-                paragraph == null ? explained.explain(article) : List.of(explained.explain(article, paragraph))) {
+        CleaningResult unfiltered = CleaningResult.of(own.wholeLines().clean(input));
+        CleaningResult explained = passesFilter ? filtered : unfiltered;
+        ArticleScoring scoring = explained.scoring();
+        Map<Paragraph, String> reasons = hasNetwork(classifier.model()) ? removalReasons(explained) : Map.of();
+        for (Explanation why : paragraph == null ? scoring.explanations() : List.of(scoring.explanation(paragraph))) {
             int index = why.verdict().paragraph().index();
             text.append(document.id() + ", paragraph " + index + ": " + article.text(index) + "\n");
             String actual = describeDecision(filtered, index);
@@ -118,7 +120,7 @@ public final class ParagraphExplanations {
     }
 
     /** A template is described separately, in more detail. */
-    private String describeDecision(CleanedArticle result, int index) {
+    private String describeDecision(CleaningResult result, int index) {
         Verdict verdict = result.verdicts().get(index);
         return describe(verdict, classifier.model())
                 + (verdict.basis() == Basis.TEMPLATE ? "" : reasonLine(result.decisionReason(index)));
@@ -134,29 +136,28 @@ public final class ParagraphExplanations {
                 && ModelImpl.of(model).trees().isEmpty();
     }
 
-    private static Map<Paragraph, String> removalReasons(CleanedArticle cleaned) {
+    private static Map<Paragraph, String> removalReasons(CleaningResult cleaned) {
         return cleaned.removed().stream()
                 .collect(Collectors.toMap(span -> span.verdict().paragraph(), RemovedSpan::reason));
     }
 
     /** Returns the explanation of its segments for each paragraph that has several. */
-    private Map<Integer, String> explainSegments(
-            InputDocument.Text document, ParagraphClassifier own, CleanedArticle cleaned) {
+    private Map<Integer, String> explainSegments(InputDocument.Text document, CleaningResult cleaned) {
         if (cleaned.segments().size() == cleaned.verdicts().size()) {
             return Map.of();
         }
         Map<Paragraph, String> reasons = segmentReasons(cleaned);
-        Map<Integer, List<Explanation>> byParagraph = own.explainSegments(document.article()).stream()
+        Map<Integer, List<Explanation>> byParagraph = cleaned.scoring().segmentExplanations().stream()
                 .collect(Collectors.groupingBy(why -> why.verdict().paragraph().index()));
         byParagraph.values().removeIf(segments -> segments.size() == 1);
         Map<Integer, String> explained = new HashMap<>();
         byParagraph.forEach(
-                (index, segments) -> explained.put(index, describe(document, own.model(), segments, reasons)));
+                (index, segments) -> explained.put(index, describe(document, classifier.model(), segments, reasons)));
         return explained;
     }
 
     /** Returns why each segment is removed, followed by why its decision departs from the thresholds. */
-    private static Map<Paragraph, String> segmentReasons(CleanedArticle cleaned) {
+    private static Map<Paragraph, String> segmentReasons(CleaningResult cleaned) {
         Map<Paragraph, String> reasons = new HashMap<>(removalReasons(cleaned));
         for (int i = 0; i < cleaned.segments().size(); i++) {
             Paragraph range = cleaned.segments().get(i).paragraph();
@@ -195,9 +196,8 @@ public final class ParagraphExplanations {
                 + "\nit matches lines with " + lines + " “" + oneLine(template.line()) + "”\n\n";
     }
 
-    private void explainTopic(
-            StringBuilder text, InputDocument.Text document, ParagraphClassifier configured, Topic topic) {
-        TopicModel filter = ModelImpl.of(configured.model()).topicModel().orElseThrow();
+    private void explainTopic(StringBuilder text, InputDocument.Text document, ArticleScoring scoring, Topic topic) {
+        TopicModel filter = scoring.model().topicModel().orElseThrow();
         text.append(document.id() + (document.title().isEmpty() ? "" : ": " + oneLine(document.title())) + "\n");
         text.append("topic: " + topic.status().field());
         if (topic.probability().isEmpty()) {
@@ -206,11 +206,11 @@ public final class ParagraphExplanations {
         }
         text.append(
                 ", probability " + NumberFormats.probability(topic.probability().getAsDouble())
-                        + (configured.model().judgesSubject()
+                        + (scoring.model().judgesSubject()
                                 ? "; drop below " + filter.threshold() + ", review below " + filter.review()
                                 : "; the topic filter is disabled")
                         + "\n");
-        List<Reason> words = configured.explainTopic(document.article());
+        List<Reason> words = scoring.topicReasons();
         topicWords.append(text, words, ContributionList.sum(words), filter.name());
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.output.Console;
@@ -59,7 +59,7 @@ public final class LineRun {
         this.labels = classifier.model().labels().stream()
                 .map(label -> (label.replaceAll("\\R", " ") + "\n").getBytes(StandardCharsets.UTF_8))
                 .toList();
-        this.sessions = ThreadLocal.withInitial(classifier::session);
+        this.sessions = ThreadLocal.withInitial(() -> new Session(classifier.model()));
     }
 
     /** Labels all lines and returns the exit code. */

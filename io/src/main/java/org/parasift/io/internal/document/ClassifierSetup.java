@@ -1,37 +1,37 @@
 package org.parasift.io.internal.document;
 
 import java.util.List;
-import java.util.function.Supplier;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.press.PressExports;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 
-/** Supplies a record's site, title and markup to a classifier, and the body and subheadings of an exported article. */
+/** Collects a record's site, title and markup for a classifier, and the body and subheadings of an exported article. */
 record ClassifierSetup(String id, Article article, Origin origin) {
-    /** Returns a classifier for this article. */
-    ParagraphClassifier configure(ParagraphClassifier classifier) {
+    ArticleContext input() {
         DocumentFields fields = new DocumentFields(id, origin);
-        Supplier<String> site = classifier.model().templates().isEmpty() ? fields::site : fields.templateSiteSupplier();
-        ParagraphClassifier own = classifier.forSite(site).withTitle(fields::title);
+        ArticleContext own = ArticleContext.of(article)
+                .withTitle(fields::title)
+                .withSite(fields::site)
+                .withTemplateSite(fields.templateSiteSupplier());
         if (origin.format() == Format.LINES && isPartOfLine()) {
-            return own.forExport(article, article.paragraphs()); // the layout rules must not see the labels either
+            return own.withExportedBody(article.paragraphs()); // the layout rules must not see the labels either
         }
         if (origin.isExport() && origin.hasPageOf(article)) {
             List<Paragraph> body = isFromTextExport() ? linesForModel() : article.paragraphs();
-            return own.forExportedPage(origin.page().orElseThrow(), body);
+            return own.withExportedPage(origin.page().orElseThrow(), body);
         }
         if (origin.isExport() && origin.format() != Format.TEXT && origin.page().isPresent()) {
             // The article is divided in another way, so the page supplies only the header for phrase rules.
             WebPage page = origin.page().get();
-            return own.forExportedPage(page, page.article().paragraphs());
+            return own.withExportedPage(page, page.article().paragraphs());
         }
         return isFromTextExport()
-                ? own.forExport(article, linesForModel())
-                : origin.markup().map(own::forPage).orElse(own);
+                ? own.withExportedBody(linesForModel())
+                : origin.markup().map(own::withPage).orElse(own);
     }
 
     /** Returns whether the only paragraph is less than the text, as in a line with fastText's labels. */

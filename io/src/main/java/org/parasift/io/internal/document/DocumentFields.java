@@ -5,7 +5,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.data.JsonObject;
@@ -32,7 +31,7 @@ record DocumentFields(String id, Origin origin) {
     }
 
     /**
-     * Returns the site in the form that {@link ParagraphClassifier#forSite} takes. It supplies {@link #templateSite()},
+     * Returns the site in the form that {@code ArticleContext.withSite} takes. It supplies {@link #templateSite()},
      * and also selects the templates for the web archive or redirector that the record names.
      *
      * @return a supplier that looks the site up when it is called

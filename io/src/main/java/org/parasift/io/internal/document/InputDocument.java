@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.io.internal.markup.HtmlText;
@@ -104,21 +105,21 @@ public sealed interface InputDocument {
             return lookup().title();
         }
 
-        /** Returns a classifier that has the record's site, title and markup. */
-        public ParagraphClassifier configure(ParagraphClassifier classifier) {
-            return new ClassifierSetup(id, article, origin).configure(classifier);
+        /** Returns the article with the record's site, title and markup, for a classifier. */
+        public ArticleInput input() {
+            return new ClassifierSetup(id, article, origin).input();
         }
 
         /** Cleans the article, using the record's site, title and markup. */
         public CleanedArticle clean(ArticleCleaner cleaner) {
-            return cleaner.with(this::configure).clean(article);
+            return cleaner.clean(input());
         }
 
         /** Returns the result of {@link #clean} as it is written: Markdown if the record was read for it, or else text. */
         public String cleanedText(CleanedArticle result) {
             return origin.structure()
                     .map(structure -> structure.toMarkdown(result, lookup().address()))
-                    .orElseGet(result::textWithKeptFields);
+                    .orElseGet(CleaningResult.of(result)::textWithKeptFields);
         }
 
         private DocumentFields lookup() {

@@ -11,6 +11,7 @@ import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.Heading;
 import org.commonmark.renderer.markdown.MarkdownRenderer;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -37,7 +38,7 @@ public final class Outline {
      * @param address the page's URL, or an empty string
      */
     public String toMarkdown(CleanedArticle result, String address) {
-        return toMarkdown(result.original().text(), result.removedOffsets(), address);
+        return toMarkdown(result.original().text(), CleaningResult.of(result).removedOffsets(), address);
     }
 
     /** Writes a line of plain text as a top-level heading, without a line end. */

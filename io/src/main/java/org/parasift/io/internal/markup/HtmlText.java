@@ -17,6 +17,7 @@ import org.jsoup.parser.Tag;
 import org.jsoup.select.NodeFilter;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.text.html.HtmlCheck;
 import org.parasift.io.internal.markdown.Outline;
 import org.parasift.io.internal.markdown.OutlineBuilder;
@@ -205,7 +206,7 @@ public final class HtmlText {
 
     private static final class Lines implements NodeFilter {
         final TextLines text = new TextLines();
-        final WebPage.Builder structure = new WebPage.Builder();
+        final PageBuilder structure = new PageBuilder();
         /** Null unless Markdown is written. */
         final @Nullable OutlineBuilder outline;
         /** The part of the story that is still to be inserted. */

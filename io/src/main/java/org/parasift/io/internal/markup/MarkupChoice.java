@@ -1,14 +1,15 @@
 package org.parasift.io.internal.markup;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Markup;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.MarkupModel;
-import org.parasift.classify.internal.model.ModelImpl;
 
 /** Specifies how to classify web pages, in a form that Spark can send to its executors. Immutable. */
 public final class MarkupChoice implements Serializable {
@@ -35,15 +36,10 @@ public final class MarkupChoice implements Serializable {
     /** Configures a classifier. */
     public ParagraphClassifier applyTo(ParagraphClassifier classifier) {
         if (model == null) {
-            return classifier.textOnly();
+            return classifier.withMarkup(Markup.IGNORED);
         }
-        ParagraphClassifier own = bodyOnly ? classifier.bodyOnly() : classifier;
-        if (model.length == 0) {
-            // A stored model may use an earlier built-in markup model.
-            return ModelImpl.of(own.model()).usesMarkup() ? own : own.withMarkup(MarkupModel::builtIn);
-        }
-        MarkupModel parsed = parse(model);
-        return own.withMarkup(() -> parsed);
+        Markup markup = model.length == 0 ? Markup.BUILT_IN : parse(model);
+        return classifier.withMarkup(bodyOnly ? markup.bodyOnly() : markup);
     }
 
     /** Identifies the choice in the checkpoint of an interrupted run. */
@@ -59,9 +55,20 @@ public final class MarkupChoice implements Serializable {
         return new MarkupChoice(file, bodyOnly);
     }
 
-    private static MarkupModel parse(byte[] bytes) {
+    /** Selects a markup model that is in memory. */
+    public static MarkupChoice of(MarkupModel trained) {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
         try {
-            return MarkupModel.read(new ByteArrayInputStream(bytes));
+            trained.write(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new MarkupChoice(file.toByteArray(), false);
+    }
+
+    private static Markup parse(byte[] bytes) {
+        try {
+            return Markup.read(new ByteArrayInputStream(bytes));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

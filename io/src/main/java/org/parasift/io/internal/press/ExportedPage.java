@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.io.internal.data.TableRow;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -12,9 +13,9 @@ import org.parasift.text.ParagraphSplitter;
 public final class ExportedPage {
     private ExportedPage() {}
 
-    /** Returns a page with the title and date of the row, in the form that {@code forExportedPage} of a classifier reads. */
+    /** Returns a page with the title and date of the row, in the form that {@code ArticleContext.withExportedPage} reads. */
     public static WebPage of(String id, String text, TableRow row, Set<String> subheadings, OmittedLines omitted) {
-        WebPage.Builder page = new WebPage.Builder();
+        PageBuilder page = new PageBuilder();
         for (Paragraph paragraph : ParagraphSplitter.split(id, text).paragraphs()) {
             String line = text.substring(paragraph.start(), paragraph.end());
             page.open(subheadings.contains(line) ? "h2" : "p", "", true);

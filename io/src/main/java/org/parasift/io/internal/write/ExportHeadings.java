@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.document.Format;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.markdown.Outline;
@@ -33,7 +34,8 @@ public final class ExportHeadings {
     }
 
     /** Returns what precedes a cleaned text. It is empty if the text has its headline, or the user has excluded it. */
-    static String aboveCleaned(InputDocument.Text text, CleanedArticle result) {
+    static String aboveCleaned(InputDocument.Text text, CleanedArticle cleaned) {
+        CleaningResult result = CleaningResult.of(cleaned);
         if (!isExported(text)) {
             return "";
         }
@@ -50,7 +52,7 @@ public final class ExportHeadings {
 
     /** Returns the length of the lines that keep phrases have put above a cleaned text. */
     static int lengthOfKeptFields(InputDocument.Text text, CleanedArticle result) {
-        return isExported(text) ? result.textWithKeptFields().indexOf(result.text()) : 0;
+        return isExported(text) ? CleaningResult.of(result).textWithKeptFields().indexOf(result.text()) : 0;
     }
 
     /** Returns what precedes a text that is written without cleaning. A text export still has its header. */
@@ -61,7 +63,7 @@ public final class ExportHeadings {
     }
 
     /** A phrase rule removes only the lines of the headline that it matches. */
-    private static String titleWithoutDroppedLines(InputDocument.Text text, CleanedArticle result) {
+    private static String titleWithoutDroppedLines(InputDocument.Text text, CleaningResult result) {
         List<Paragraph> lines = PressExports.headlineIn(text.article().text(), text.title());
         if (lines.stream().noneMatch(line -> isDroppedByPhrase(line, result))) {
             return title(text);
@@ -72,7 +74,7 @@ public final class ExportHeadings {
                 .collect(Collectors.joining(" "));
     }
 
-    private static boolean isDroppedByPhrase(Paragraph line, CleanedArticle result) {
+    private static boolean isDroppedByPhrase(Paragraph line, CleaningResult result) {
         return line.index() < result.verdicts().size()
                 && result.isRemoved(line.index())
                 && result.rule(line.index())

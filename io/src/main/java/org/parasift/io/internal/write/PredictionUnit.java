@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.ExportedLine;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.cleaning.CleaningResult;
+import org.parasift.classify.internal.cleaning.ExportedLine;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Paragraph;
 
@@ -34,7 +35,8 @@ public enum PredictionUnit {
     }
 
     /** Returns the rows of an article in text order. */
-    List<Row> rows(CleanedArticle result) {
+    List<Row> rows(CleanedArticle cleaned) {
+        CleaningResult result = CleaningResult.of(cleaned);
         return this == PARAGRAPH ? paragraphs(result) : segments(result);
     }
 
@@ -53,7 +55,7 @@ public enum PredictionUnit {
             return rows(result);
         }
         List<Row> rows = new ArrayList<>(rows(result));
-        for (ExportedLine line : result.exportedLines(wholeHeadline)) {
+        for (ExportedLine line : CleaningResult.of(result).exportedLines(wholeHeadline)) {
             rows.add(new Row(line.text(), line.verdict(), 0, line.rule()));
         }
         return rows;
@@ -65,7 +67,7 @@ public enum PredictionUnit {
                 .collect(Collectors.toMap(span -> span.verdict().paragraph(), RemovedSpan::reason));
     }
 
-    private static List<Row> paragraphs(CleanedArticle result) {
+    private static List<Row> paragraphs(CleaningResult result) {
         return result.verdicts().stream()
                 .map(verdict -> new Row(
                         result.original().text(verdict.paragraph()),
@@ -75,7 +77,7 @@ public enum PredictionUnit {
                 .toList();
     }
 
-    private static List<Row> segments(CleanedArticle result) {
+    private static List<Row> segments(CleaningResult result) {
         List<Row> rows = new ArrayList<>();
         int previous = -1;
         int segment = 0;

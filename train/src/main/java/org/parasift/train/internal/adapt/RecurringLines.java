@@ -13,6 +13,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.classify.TemplateLearner;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.parts.template.TemplateKeys;
 import org.parasift.text.Article;
@@ -20,7 +21,7 @@ import org.parasift.train.corpus.Example;
 
 /** The lines that recur in unlabelled articles, as templates. Immutable. */
 final class RecurringLines {
-    private final ParagraphClassifier classifier;
+    private final ArticleClassifier classifier;
     private final List<Template> templates;
 
     /**
@@ -29,7 +30,7 @@ final class RecurringLines {
      * @param sites the site of each article, or an empty string
      */
     RecurringLines(Model model, List<Article> articles, List<String> sites) {
-        this.classifier = ParagraphClassifier.of(model);
+        this.classifier = ArticleClassifier.of(model);
         boolean severalSites = sites.stream().distinct().count() > 1;
         TemplateLearner.Source source = sink -> {
             for (int i = 0; i < articles.size(); i++) {
@@ -40,7 +41,7 @@ final class RecurringLines {
             }
         };
         try {
-            this.templates = TemplateLearner.of(classifier).learn(source).templates().list().stream()
+            this.templates = TemplateLearner.of(ParagraphClassifier.of(model)).learn(source).templates().list().stream()
                     .filter(template -> template.action() == Template.Action.DROP)
                     .toList();
         } catch (IOException e) {

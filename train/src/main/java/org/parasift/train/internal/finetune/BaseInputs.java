@@ -15,11 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
-import org.parasift.classify.FineTuningInputs;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
@@ -34,8 +34,8 @@ final class BaseInputs {
     private static final int NAMED = 200;
 
     private final Model base;
-    private final ParagraphClassifier classifier;
-    private final ParagraphClassifier anyTopic;
+    private final ArticleClassifier classifier;
+    private final ArticleClassifier anyTopic;
     private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
 
     private record Source(Article article, String site, Example.Metadata metadata) {}
@@ -50,8 +50,8 @@ final class BaseInputs {
     BaseInputs(Model base) {
         this.base = base;
         Model withoutTemplates = base.withTemplates(SiteTemplates.NONE); // they would hide the scores to correct
-        this.classifier = ParagraphClassifier.of(withoutTemplates);
-        this.anyTopic = ParagraphClassifier.of(withoutTemplates.anySubject());
+        this.classifier = ArticleClassifier.of(withoutTemplates);
+        this.anyTopic = ArticleClassifier.of(withoutTemplates.anySubject());
     }
 
     /** Scores the article of some rows, once per instance. */
@@ -64,7 +64,7 @@ final class BaseInputs {
     /** Scores the article of a row that will not be needed again. */
     Extracted extractUncached(Example first) {
         Map<Integer, TrainingRow.Input> inputs = new HashMap<>();
-        FineTuningInputs.extract(first.configure(anyTopic), first.article(), (paragraph, score, features, sparse) -> {
+        FineTuningInputs.extract(anyTopic.score(first.input()), (paragraph, score, features, sparse) -> {
             long[] keys =
                     IntStream.range(0, features.size()).mapToLong(features::key).toArray();
             float[] values = new float[sparse];
@@ -74,7 +74,7 @@ final class BaseInputs {
             inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
         });
         List<Verdict> verdicts =
-                base.judgesSubject() ? first.configure(classifier).classify(first.article()) : List.of();
+                base.judgesSubject() ? classifier.score(first.input()).verdicts() : List.of();
         List<Verdict> dropped = verdicts.stream()
                 .filter(verdict -> verdict.decision() == Decision.DROP)
                 .toList();
@@ -82,7 +82,8 @@ final class BaseInputs {
                 inputs,
                 dropped.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT),
                 dropped.stream().map(verdict -> verdict.paragraph().index()).collect(Collectors.toSet()),
-                !base.judgesSubject() || classifier.language(first.article()).equals("en"));
+                !base.judgesSubject()
+                        || classifier.score(first.article()).language().equals("en"));
     }
 
     /** Finds readable names for the highest-weighted {@linkplain StrongestFeatures#nameable nameable} features. */

@@ -12,6 +12,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel.Input;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
@@ -83,10 +84,12 @@ final class SingleTextFit {
                 ? 0
                 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * Math.min(spam, story));
         Model general = start.withTemplates(SiteTemplates.NONE);
-        ParagraphClassifier classifier = ParagraphClassifier.of(
+        ArticleClassifier classifier = ArticleClassifier.of(
                 NetworkRows.withSingleTexts(general, SingleTextModel.untrained(dimensions, maxLength)));
         this.rows = Stream.concat(texts.stream(), sampleStory(spam, story)).toList().parallelStream()
-                .map(text -> NetworkRows.singleTextRow(text.configure(classifier), text.article())
+                .map(text -> classifier
+                        .score(text.input())
+                        .singleTextRow()
                         .map(features -> new Row(
                                 features, TrainingRow.isSpam(text), text.kind().equals(SAMPLE))))
                 .flatMap(Optional::stream)
@@ -94,14 +97,15 @@ final class SingleTextFit {
         this.anchors = spam < MANY_SPAM_ROWS ? anchors(general, classifier) : List.of();
     }
 
-    private List<SingleTextRow> anchors(Model start, ParagraphClassifier extractor) {
+    private List<SingleTextRow> anchors(Model start, ArticleClassifier extractor) {
         double threshold = threshold(start);
         List<Neighbour> table = rows.stream()
                 .map(row -> new Neighbour(row.features, !row.isSpam && startingLogOdds(start, row) >= threshold))
                 .toList();
         return SpamAnchors.removedBy(ParagraphClassifier.of(start)).parallelStream()
-                .map(text -> NetworkRows.singleTextRow(
-                        extractor, Example.ofText(SAMPLE, text, "spam", "").article()))
+                .map(text -> extractor
+                        .score(Example.ofText(SAMPLE, text, "spam", "").article())
+                        .singleTextRow())
                 .flatMap(Optional::stream)
                 .filter(anchor -> !SpamAnchors.isOverruled(anchor, table))
                 .toList();

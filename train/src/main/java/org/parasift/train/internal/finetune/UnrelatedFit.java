@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.classify.NetworkRows;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
@@ -77,20 +77,20 @@ final class UnrelatedFit {
         this.model = model;
         this.threshold =
                 StrictMath.log(model.policy().drop() / (1 - model.policy().drop()));
-        ParagraphClassifier classifier =
-                ParagraphClassifier.of(model.withTemplates(SiteTemplates.NONE).anySubject());
+        ArticleClassifier classifier =
+                ArticleClassifier.of(model.withTemplates(SiteTemplates.NONE).anySubject());
         articles.parallelStream()
                 .map(labels -> rows(classifier, labels))
                 .toList()
                 .forEach(this::addArticle);
     }
 
-    private static List<Row> rows(ParagraphClassifier classifier, List<Example> labels) {
+    private static List<Row> rows(ArticleClassifier classifier, List<Example> labels) {
         Example first = labels.get(0);
         Map<Integer, Example> byLine =
                 labels.stream().collect(Collectors.toMap(Example::paragraph, row -> row, (one, other) -> one));
         List<Row> rows = new ArrayList<>();
-        for (TunableParagraph paragraph : NetworkRows.tunable(first.configure(classifier), first.article())) {
+        for (TunableParagraph paragraph : classifier.score(first.input()).tunable()) {
             List<Example> own = paragraph.lines().stream()
                     .map(byLine::get)
                     .filter(Objects::nonNull)

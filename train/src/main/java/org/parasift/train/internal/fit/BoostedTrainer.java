@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -97,7 +96,7 @@ final class BoostedTrainer {
         } catch (IllegalArgumentException e) {
             throw TribuoExport.notExportable(config, String.valueOf(e.getMessage()));
         }
-        Session session = ParagraphClassifier.of(model).session();
+        Session session = new Session(model);
         TribuoExport.requireParity(trained, dataset, labels, row -> {
             session.open(examples.get(row).article());
             session.classify(examples.get(row).paragraph());

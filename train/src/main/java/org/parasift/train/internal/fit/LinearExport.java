@@ -4,8 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Session;
+import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.LinearModels;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -55,10 +54,9 @@ final class LinearExport {
      */
     static void requireParity(
             LinearFit fitted, FeatureMatrix rows, Model model, List<Example> examples, double tolerance) {
-        ParagraphClassifier classifier = ParagraphClassifier.of(model);
         int[] bounds = FeatureMatrix.parts(rows.group());
         IntStream.range(0, bounds.length - 1).parallel().forEach(p -> {
-            Session session = classifier.session();
+            Session session = new Session(model);
             for (int row = bounds[p]; row < bounds[p + 1]; row++) {
                 Example example = examples.get(row);
                 if (rows.group()[row] == row) {

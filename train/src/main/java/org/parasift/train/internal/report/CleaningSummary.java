@@ -5,6 +5,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.text.Paragraph;
 
@@ -36,7 +37,7 @@ public final class CleaningSummary {
             chars += article.original().text().length();
             removedParagraphs += article.removedCount();
             removedSegments += article.removedSegmentCount();
-            removedChars += article.removedCharCount();
+            removedChars += CleaningResult.of(article).removedCharCount();
         }
 
         String removed() {
@@ -54,7 +55,7 @@ public final class CleaningSummary {
             countDoubts(article);
         } else if (isBlank(article)) {
             blank++;
-        } else if (article.isDroppedByTopicFilter()) {
+        } else if (CleaningResult.of(article).isDroppedByTopicFilter()) {
             dropped++;
         } else {
             emptied++;
@@ -64,7 +65,7 @@ public final class CleaningSummary {
     /** Returns whether any text of an article is written. */
     public static boolean hasTextLeft(CleanedArticle article) {
         boolean hasParagraph = article.removedCount() < article.verdicts().size() && !isBlank(article);
-        return hasParagraph || !article.textWithKeptFields().isBlank();
+        return hasParagraph || !CleaningResult.of(article).textWithKeptFields().isBlank();
     }
 
     /** Returns whether an article had no text before cleaning, like an empty row of a table. */

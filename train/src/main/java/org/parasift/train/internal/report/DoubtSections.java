@@ -16,6 +16,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.internal.html.Html;
 
@@ -66,7 +67,7 @@ final class DoubtSections {
         Verdict verdict = article.segments().get(segment);
         return verdict.decision() == Decision.DROP
                 && !UNSCORED.contains(verdict.basis())
-                && article.segmentRule(segment).isEmpty()
+                && CleaningResult.of(article).segmentRule(segment).isEmpty()
                 && dropProbability(verdict) < CERTAIN;
     }
 
@@ -125,7 +126,7 @@ final class DoubtSections {
     private static boolean isRemoved(CleanedArticle article, int segment) {
         return article.segments().get(segment).decision() == Decision.DROP
                 && (article.outcome() != Outcome.KEPT_WHOLE
-                        || article.segmentRule(segment).isPresent());
+                        || CleaningResult.of(article).segmentRule(segment).isPresent());
     }
 
     private static String text(CleanedArticle article, int segment) {

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -65,7 +65,7 @@ public final class Findings {
     }
 
     private void explain(Model model, List<Prediction> fold) {
-        ParagraphClassifier classifier = ParagraphClassifier.of(model);
+        ArticleClassifier classifier = ArticleClassifier.of(model);
         List<Prediction> decided = fold.stream()
                 .map(row -> row.decided(model.labels(), model.policy()))
                 .toList();
@@ -77,8 +77,7 @@ public final class Findings {
                 .map(Prediction::example)
                 .toList();
         for (List<Example> rows : Example.byArticle(wanted).values()) {
-            List<Explanation> all =
-                    rows.get(0).configure(classifier).explain(rows.get(0).article());
+            List<Explanation> all = classifier.score(rows.get(0).input()).explanations();
             for (Example row : rows) {
                 Explanation why = all.get(row.paragraph());
                 reasons.put(
@@ -90,7 +89,7 @@ public final class Findings {
                 ModelImpl.of(model).trees().isPresent() && i < fold.size();
                 i += Math.max(1, fold.size() / SAMPLE)) {
             Example row = fold.get(i).example();
-            addInfluences(row.configure(classifier).explain(row.article(), row.paragraph()));
+            addInfluences(classifier.score(row.input()).explanation(row.paragraph()));
         }
     }
 

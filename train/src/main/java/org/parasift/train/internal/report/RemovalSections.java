@@ -2,8 +2,8 @@ package org.parasift.train.internal.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 /** Shows removals in their articles: all those of a small run, or else the articles that lost the most. */
@@ -24,7 +24,7 @@ final class RemovalSections {
 
     /** Adds an article that the topic filter kept. */
     void add(ReportedArticle reported) {
-        CleanedArticle article = reported.anyTopic();
+        CleaningResult article = CleaningResult.of(reported.anyTopic());
         if (article.removed().isEmpty()) {
             return;
         }
@@ -70,7 +70,7 @@ final class RemovalSections {
     }
 
     private static View describe(ReportedArticle reported, Excerpt.Limits limits) {
-        CleanedArticle article = reported.anyTopic();
+        CleaningResult article = CleaningResult.of(reported.anyTopic());
         int lost = article.removedCharCount();
         return Excerpt.source(reported)
                 .and("excerpt", Excerpt.of(article, limits))

@@ -7,9 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Paragraph;
 
@@ -27,7 +27,7 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
      */
     public static ReportedArticle of(InputDocument.Text document, ArticleCleaner cleaner, CleanedArticle cleaned) {
         boolean filtered = cleaned.isDroppedAsOffTopic() || topic(cleaned).status() == Topic.Status.OFF_TOPIC;
-        CleanedArticle anyTopic = filtered ? document.clean(cleaner.with(ParagraphClassifier::anyTopic)) : cleaned;
+        CleanedArticle anyTopic = filtered ? document.clean(cleaner.anyTopic()) : cleaned;
         anyTopic.removed();
         String title = Optional.of(document.title())
                 .filter(field -> !field.isEmpty())
@@ -49,7 +49,7 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
         return IntStream.range(0, anyTopic.segments().size())
                 .filter(segment ->
                         removed.contains(anyTopic.segments().get(segment).paragraph()))
-                .mapToObj(anyTopic::segmentTemplate)
+                .mapToObj(CleaningResult.of(anyTopic)::segmentTemplate)
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -61,7 +61,8 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
     /** Returns whether the topic filter removed text. A phrase rule may have kept some paragraphs. */
     boolean isDropped() {
         return !CleaningSummary.isBlank(cleaned)
-                && (cleaned.isDroppedByTopicFilter() || cleaned.removedCount() > anyTopic.removedCount());
+                && (CleaningResult.of(cleaned).isDroppedByTopicFilter()
+                        || cleaned.removedCount() > anyTopic.removedCount());
     }
 
     private static Topic topic(CleanedArticle cleaned) {

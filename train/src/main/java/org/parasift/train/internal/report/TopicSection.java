@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 
@@ -48,7 +49,7 @@ final class TopicSection {
         bins[bin]++;
         if (article.isDropped()) {
             dropped.add(article, url, probability);
-        } else if (article.cleaned().isRescued() || topic.status() == Topic.Status.OFF_TOPIC) {
+        } else if (CleaningResult.of(article.cleaned()).isRescued() || topic.status() == Topic.Status.OFF_TOPIC) {
             exempt++;
             return;
         } else if (topic.status() == Topic.Status.REVIEW) {

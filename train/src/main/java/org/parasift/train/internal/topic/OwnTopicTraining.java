@@ -15,6 +15,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.features.internal.vectors.VectorTable;
@@ -126,9 +127,10 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
 
     /** Removes the lines of boilerplate, which would teach the site instead of the topic. The filter also reads whole lines. */
     private static TopicArticle story(ParagraphClassifier classifier, int index, TopicExample example) {
-        String story = ArticleCleaner.of(example.configure(classifier).anyTopic())
+        String story = ArticleCleaner.of(classifier)
+                .anyTopic()
                 .wholeLines()
-                .clean(example.article())
+                .clean(example.input())
                 .text();
         TopicLabel label = example.onTopic() ? TopicLabel.GEOPOLITICS : TopicLabel.OTHER;
         String text = story.isBlank() ? example.article().text() : story;
@@ -159,11 +161,10 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
     private List<Scored> score(
             Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples, String language) {
         TopicModel model = TopicTraining.fit(name, select(stories, split.train(fold)), language, vectors, seed);
-        ParagraphClassifier classifier =
-                ParagraphClassifier.of(ModelImpl.of(base).withTopicModel(model));
+        ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(base).withTopicModel(model));
         List<Scored> scored = new ArrayList<>();
         for (TopicExample example : select(examples, split.test(fold))) {
-            Topic topic = example.configure(classifier).topic(example.article()).orElseThrow();
+            Topic topic = classifier.score(example.input()).topic().orElseThrow();
             scored.add(new Scored(fold, example.onTopic(), topic.probability()));
         }
         return scored;

@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.WebPage;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.io.internal.data.FieldNames;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.text.Article;
@@ -85,9 +86,9 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
         return !POSITIVE.contains(FieldNames.plain(label));
     }
 
-    /** Supplies the title and markup to a classifier, as cleaning does. */
-    ParagraphClassifier configure(ParagraphClassifier classifier) {
-        ParagraphClassifier titled = classifier.withTitle(title);
-        return page.map(titled::forPage).orElse(titled);
+    /** Returns the article with its title and markup, as cleaning passes them to a classifier. */
+    ArticleInput input() {
+        ArticleContext titled = ArticleContext.of(article).withTitle(() -> title);
+        return page.map(titled::withPage).orElse(titled);
     }
 }

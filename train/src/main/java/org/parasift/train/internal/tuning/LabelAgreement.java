@@ -62,7 +62,7 @@ public final class LabelAgreement {
 
     private static List<Miss> misses(ParagraphClassifier classifier, List<Example> article) {
         Example first = article.get(0);
-        List<Verdict> verdicts = first.configure(classifier).classify(first.article());
+        List<Verdict> verdicts = classifier.classify(first.input());
         return article.stream()
                 .filter(row -> isSpam(row) != (verdicts.get(row.paragraph()).decision() == Decision.DROP))
                 .map(row -> new Miss(row, verdicts.get(row.paragraph()).basis()))

@@ -62,7 +62,7 @@ class PageTuningTest {
                 <a class="reply" href="#reply">Reply</a></li></ol></div>
                 <footer class="site-footer"><p class="legal">%s</p></footer></body></html>
                 """.formatted(String.join("</p><p class='text'>", body), COMMENT, CREDIT));
-        return ParagraphClassifier.of(model).anyTopic().forPage(page).classify(page.article()).stream()
+        return ParagraphClassifier.of(model).anyTopic().classify(page).stream()
                 .filter(verdict -> verdict.decision() != Decision.DROP)
                 .map(verdict -> page.article().text(verdict.paragraph()))
                 .toList();

@@ -19,10 +19,10 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -147,9 +147,13 @@ class SingleTextFitTest {
     void articleWithoutLineBreaksIsNoSingleText() {
         String flattened = (String.join(" ", STORY) + " ").repeat(3);
 
-        assertThat(NetworkRows.singleTextRow(taught, Article.of("long", List.of(flattened))))
+        assertThat(ArticleClassifier.of(taught.model())
+                        .score(Article.of("long", List.of(flattened)))
+                        .singleTextRow())
                 .isEmpty();
-        assertThat(NetworkRows.singleTextRow(taught, Article.of("short", List.of(FORECAST))))
+        assertThat(ArticleClassifier.of(taught.model())
+                        .score(Article.of("short", List.of(FORECAST)))
+                        .singleTextRow())
                 .isPresent();
     }
 

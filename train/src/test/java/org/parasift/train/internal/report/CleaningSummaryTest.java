@@ -7,6 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.internal.cleaning.CleaningResult;
 import org.parasift.io.internal.numerals.NumberFormats;
 
 class CleaningSummaryTest {
@@ -17,7 +18,7 @@ class CleaningSummaryTest {
                 .keep("talks")
                 .drop("advert")
                 .clean("Advert\nThe talks go on now.\n");
-        assertThat(article.removedCharCount())
+        assertThat(CleaningResult.of(article).removedCharCount())
                 .isEqualTo(article.original().text().length() - article.text().length());
         CleaningSummary summary = new CleaningSummary();
         for (int i = 0; i < 500_000; i++) {

@@ -42,17 +42,19 @@ public final class DropLabelRequirement {
     /**
      * Says why a model may not clean, and how to train one that may.
      *
+     * @param howToTrain trains a cleaner in the caller's interface, as in {@code run: parasift train DATA --drop-label spam}
      * @param howToName names the label in the caller's interface, as in {@code pass --drop-label spam}
      * @return the message, or nothing if the model may clean
      */
-    public static Optional<String> refusal(Map<String, String> manifest, List<String> labels, String howToName) {
+    public static Optional<String> refusal(
+            Map<String, String> manifest, List<String> labels, String howToTrain, String howToName) {
         if (!isIn(manifest)) {
             return Optional.empty();
         }
         return Optional.of("the model was trained from scratch on single texts and has seen no article, so it would"
                 + " remove parts of the story. To train a cleaner, "
                 + (labels.size() > 2 ? "merge the labels other than spam into one, and " : "")
-                + "run: parasift train DATA --drop-label spam -o cleaner.psm. To clean with this model regardless, "
+                + howToTrain + ". To clean with this model regardless, "
                 + howToName);
     }
 }

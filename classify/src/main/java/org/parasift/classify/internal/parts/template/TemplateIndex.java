@@ -38,6 +38,14 @@ public final class TemplateIndex {
         }
     }
 
+    /** Throws {@link IllegalArgumentException} if a template that drops or keeps can match nothing. */
+    public static void requireMatchable(List<Template> all) {
+        if (!all.isEmpty()) {
+            TemplateKeys keys = new TemplateKeys();
+            all.stream().filter(template -> template.action() != Action.AUTO).forEach(template -> key(template, keys));
+        }
+    }
+
     /** Returns the key of a template's line, and throws {@link IllegalArgumentException} if it can match nothing. */
     public static long key(Template template, TemplateKeys keys) {
         keys.open(template.line(), 0, template.line().length());

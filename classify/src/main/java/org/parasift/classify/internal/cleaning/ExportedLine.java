@@ -1,4 +1,6 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
+
+import org.parasift.classify.Verdict;
 
 /**
  * The prediction for a headline or field of an exported article, which is not a paragraph of its text.

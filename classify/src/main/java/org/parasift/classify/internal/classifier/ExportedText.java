@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -6,7 +6,12 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.parasift.classify.Predictions.Entry;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Model;
+import org.parasift.classify.Probabilities;
+import org.parasift.classify.Reason;
+import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -15,10 +20,7 @@ import org.parasift.text.ParagraphSplitter;
  * An article of an export, whose body may lie between the fields of a database. Only the body is analyzed. This class moves
  * its results back to their places in the article, drops the fields and protects the {@link Subheadings}. Immutable.
  */
-final class ExportedText {
-    /** The reason for the removal of a field. */
-    static final String REASON = "field of a press export";
-
+public final class ExportedText {
     /** The score in the explanation of a field, which no model has scored. */
     private static final double CERTAIN = 20;
 
@@ -31,7 +33,7 @@ final class ExportedText {
     /** The index in the body of each line of the article, or -1 for a field. */
     private final int[] bodyLines;
 
-    /** Creates a text whose body has the given ranges; see {@link ParagraphClassifier#forExport}. */
+    /** Creates a text whose body has the given ranges; see {@link ArticleContext#withExportedBody}. */
     ExportedText(Article whole, List<Paragraph> ranges, Subheadings subheadings, ExportedHeader header) {
         this.subheadings = subheadings;
         this.header = header;
@@ -89,7 +91,7 @@ final class ExportedText {
         return body;
     }
 
-    ExportedHeader header() {
+    public ExportedHeader header() {
         return header;
     }
 
@@ -99,7 +101,7 @@ final class ExportedText {
     }
 
     /** Divides a line into its field or label, and its part of the body. Either may be empty. */
-    List<String> fieldAndBody(Paragraph line) {
+    public List<String> fieldAndBody(Paragraph line) {
         int index = bodyLine(line.index());
         int start = index < 0 ? line.end() : ranges.get(index).start();
         String field = start > line.start()
@@ -133,17 +135,6 @@ final class ExportedText {
         return new Explanation(verdict, old.label(), old.output(), old.score(), reasons);
     }
 
-    /** Returns the article's predictions, whose indices still refer to the analysis of the body. */
-    Predictions predictions(Predictions ofBody, Model model, boolean divided) {
-        Kind<Entry> kind = new Kind<>(
-                Entry::verdict,
-                (old, moved) -> new Entry(old.index(), moved, old.rule()),
-                field -> new Entry(-1, field, REASON),
-                entry -> !entry.rule().isEmpty());
-        return new Predictions(
-                merge(ofBody.paragraphs(), model, false, kind), merge(ofBody.segments(), model, divided, kind));
-    }
-
     /**
      * A kind of result that holds a prediction.
      *
@@ -152,13 +143,14 @@ final class ExportedText {
      * @param ofField creates the result of a field
      * @param hasRule tests whether a rule has overridden the model
      */
-    private record Kind<T>(
+    public record Kind<T>(
             Function<T, Verdict> verdict,
             BiFunction<T, Verdict, T> withVerdict,
             Function<Verdict, T> ofField,
             Predicate<T> hasRule) {}
 
-    private <T> List<T> merge(List<T> ofBody, Model model, boolean divided, Kind<T> kind) {
+    /** Moves the results of the body to their places in the article, and adds those of the fields. */
+    public <T> List<T> merge(List<T> ofBody, Model model, boolean divided, Kind<T> kind) {
         List<List<T>> byLine = new ArrayList<>();
         for (T result : ofBody) {
             if (kind.verdict.apply(result).paragraph().index() == byLine.size()) {

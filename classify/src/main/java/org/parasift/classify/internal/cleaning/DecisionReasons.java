@@ -1,10 +1,14 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.classify.ArticleAnalysis.Results;
-import org.parasift.classify.Predictions.Entry;
+import org.parasift.classify.Decision;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Template;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleAnalysis.Results;
+import org.parasift.classify.internal.cleaning.Predictions.Entry;
 
 /**
  * Describes the decisions that do not follow from a probability and the model's thresholds.

@@ -1,11 +1,13 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.parasift.classify.ExportedHeader.RuledLine;
-import org.parasift.classify.PhraseRules.Phrase;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleScoring;
+import org.parasift.classify.internal.cleaning.HeaderRules.RuledLine;
+import org.parasift.classify.internal.cleaning.PhraseRules.Phrase;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -16,21 +18,20 @@ import org.parasift.text.Paragraph;
  * @param isRemoved tests the index of a paragraph
  * @param keepsHeadline the decision for a line of the headline that no phrase matches
  */
-record ExportedLines(Article article, ParagraphClassifier classifier, IntPredicate isRemoved, boolean keepsHeadline) {
+record ExportedLines(ArticleScoring scoring, IntPredicate isRemoved, boolean keepsHeadline) {
     /** The rule for a line of a headline that no phrase matches. */
     private static final String HEADLINE = "headline of a press export";
 
-    /** Returns the predictions in the order of the export; see {@link CleanedArticle#exportedLines}. */
-    List<ExportedLine> of(PhraseRules rules, List<RuledLine> keptBelow, boolean wholeHeadline) {
-        ExportedHeader header = classifier.exportedHeader(article);
+    /** Returns the predictions in the order of the export; see {@link CleaningResult#exportedLines}. */
+    List<ExportedLine> of(HeaderRules header, List<RuledLine> keptBelow, boolean wholeHeadline) {
         List<ExportedLine> lines = new ArrayList<>();
-        for (RuledLine line : header.headlineAndKeptAbove(rules)) {
+        for (RuledLine line : header.headlineAndKeptAbove()) {
             if ((wholeHeadline || line.phrase().isPresent()) && !hasEqualParagraph(line)) {
                 lines.add(predict(line, lines.size(), 0));
             }
         }
         for (RuledLine line : keptBelow) {
-            lines.add(predict(line, lines.size(), article.text().length()));
+            lines.add(predict(line, lines.size(), scoring.article().text().length()));
         }
         return List.copyOf(lines);
     }
@@ -41,6 +42,7 @@ record ExportedLines(Article article, ParagraphClassifier classifier, IntPredica
 
     /** A paragraph can replace the line only if it has the same decision. */
     private boolean hasEqualParagraph(RuledLine line) {
+        Article article = scoring.article();
         return article.paragraphs().stream()
                 .filter(paragraph -> article.text(paragraph).equals(line.text()))
                 .anyMatch(paragraph -> isRemoved.test(paragraph.index()) != isKept(line));
@@ -48,12 +50,12 @@ record ExportedLines(Article article, ParagraphClassifier classifier, IntPredica
 
     /** The model only chooses among the labels that fit the decision, unless it has no label to drop. */
     private ExportedLine predict(RuledLine line, int number, int offset) {
-        int index = article.paragraphs().size() + number;
+        int index = scoring.article().paragraphs().size() + number;
         Paragraph place = new Paragraph(index, index, offset, offset);
-        Verdict own = classifier.classifyPlainText(line.text());
+        Verdict own = scoring.texts().classify(line.text());
         Verdict placed = new Verdict(place, own.label(), own.probability(), own.decision(), own.probabilities());
-        Model model = classifier.model();
-        List<String> dropLabels = ModelImpl.of(model).labelRules().dropLabels(model.policy());
+        ModelImpl model = scoring.model();
+        List<String> dropLabels = model.labelRules().dropLabels(model.policy());
         boolean modelDecides = line.phrase().isEmpty() && Collections.disjoint(model.labels(), dropLabels);
         return new ExportedLine(
                 line.text(),

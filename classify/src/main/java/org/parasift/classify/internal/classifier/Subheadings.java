@@ -1,10 +1,15 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.parts.markup.PageTree;
+import org.parasift.classify.internal.parts.markup.ParsedPage;
 
 /**
  * The lines of an exported article that may belong to its headline. The model cannot tell "Truce Holds" from a section or
@@ -20,7 +25,7 @@ record Subheadings(Set<Integer> lines) {
     }
 
     static Subheadings of(WebPage page) {
-        PageTree tree = page.tree();
+        PageTree tree = ParsedPage.of(page).tree();
         return new Subheadings(IntStream.range(0, tree.blocks().size())
                 .filter(line -> isSubheading(tree, line))
                 .boxed()

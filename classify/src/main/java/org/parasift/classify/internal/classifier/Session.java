@@ -1,5 +1,6 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
+import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -10,22 +11,21 @@ import org.parasift.text.Article;
 
 /**
  * Classifies paragraphs with reusable buffers, for one thread. Open a text or an article, then classify its paragraphs.
- * Unlike {@link ParagraphClassifier#classifyText(String)}, it reads tags as words, and scores a blank text like one without words.
+ * Unlike {@link TextScoring}, it scores a blank text like one without words.
  * Results are valid until the next call. Only a news model allocates: for an article, and for a text if it was fine-tuned.
  */
 public final class Session {
     private final Analyzer analyzer;
-    private final ArticleSettings settings;
     private final UnitTable table;
     private final double[] probabilities;
     private final LabelNames names;
 
-    Session(ModelImpl model, ArticleSettings settings) {
-        this.analyzer = model.pipeline().analyzer();
-        this.settings = settings;
+    public Session(Model model) {
+        ModelImpl own = ModelImpl.of(model);
+        this.analyzer = own.pipeline().analyzer();
         this.table = analyzer.textTable();
         this.probabilities = new double[model.labels().size()];
-        this.names = model.labelNames();
+        this.names = own.labelNames();
     }
 
     /**
@@ -35,7 +35,7 @@ public final class Session {
      */
     public void open(Article article) {
         analyzer.discard();
-        analyzer.analyze(article, settings);
+        analyzer.analyze(article, ArticleSettings.DEFAULT);
     }
 
     /**
@@ -44,7 +44,7 @@ public final class Session {
      * @param text the text, which may be blank
      */
     public void open(String text) {
-        analyzer.analyze(text, settings);
+        analyzer.analyze(text, ArticleSettings.DEFAULT);
     }
 
     /**
@@ -55,7 +55,7 @@ public final class Session {
      * @param to the end, exclusive
      */
     public void open(char[] text, int from, int to) {
-        analyzer.analyze(text, from, to, settings);
+        analyzer.analyze(text, from, to, ArticleSettings.DEFAULT);
     }
 
     /** {@return the number of paragraphs in the open text} */

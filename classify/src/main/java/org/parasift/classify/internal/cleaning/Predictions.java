@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,7 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.parasift.classify.PhraseRules.Phrase;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Model;
+import org.parasift.classify.Outcome;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.classifier.ArticleAnalysis;
+import org.parasift.classify.internal.classifier.ExportedText;
+import org.parasift.classify.internal.cleaning.PhraseRules.Phrase;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -19,6 +26,9 @@ import org.parasift.text.Paragraph;
  */
 record Predictions(List<Entry> paragraphs, List<Entry> segments) {
     private static final int LONGEST_FRAGMENT = 40;
+
+    /** The reason for the removal of a field. */
+    private static final String FIELD = "field of a press export";
 
     /**
      * A final prediction.
@@ -65,13 +75,54 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
         return entries;
     }
 
+    /** Moves the predictions for the body of an export into the article. Their indices still refer to the body. */
+    Predictions in(ExportedText export, Model model, boolean divided) {
+        ExportedText.Kind<Entry> kind = new ExportedText.Kind<>(
+                Entry::verdict,
+                (old, moved) -> new Entry(old.index(), moved, old.rule()),
+                field -> new Entry(-1, field, FIELD),
+                entry -> !entry.rule().isEmpty());
+        return new Predictions(
+                export.merge(paragraphs, model, false, kind), export.merge(segments, model, divided, kind));
+    }
+
     /** Returns the outcome. The fields of an export count only if a phrase keeps them, or there is nothing else. */
     Outcome outcome(double keepAtLeast) {
         List<Verdict> scored = segments.stream()
                 .filter(entry -> entry.index >= 0 || !entry.isDropped())
                 .map(Entry::verdict)
                 .toList();
-        return scored.isEmpty() && !segments.isEmpty() ? Outcome.EMPTIED : Outcome.of(scored, keepAtLeast);
+        return scored.isEmpty() && !segments.isEmpty() ? Outcome.EMPTIED : outcomeOf(scored, keepAtLeast);
+    }
+
+    /** Derives the outcome from one prediction per paragraph or segment. */
+    static Outcome outcomeOf(List<Verdict> verdicts, double keepAtLeast) {
+        long all = 0;
+        long dropped = 0;
+        boolean errorPage = false;
+        boolean garbled = false;
+        boolean unknown = !verdicts.isEmpty();
+        for (Verdict verdict : verdicts) {
+            int chars = verdict.paragraph().length();
+            all += chars;
+            dropped += verdict.decision() == Decision.DROP ? chars : 0;
+            errorPage |= verdict.basis() == Basis.ERROR_PAGE;
+            garbled |= verdict.basis() == Basis.WRONG_CHARSET;
+            unknown &= verdict.basis() == Basis.UNKNOWN_LANGUAGE;
+        }
+        if (garbled) {
+            return Outcome.WRONG_CHARSET;
+        }
+        if (unknown) {
+            return Outcome.UNKNOWN_LANGUAGE;
+        }
+        if (all - dropped < keepAtLeast * all) {
+            return Outcome.KEPT_WHOLE;
+        }
+        if (2 * dropped <= all) {
+            return Outcome.USUAL;
+        }
+        return errorPage ? Outcome.ERROR_PAGE : dropped == all ? Outcome.EMPTIED : Outcome.MOSTLY_DROPPED;
     }
 
     /** Returns the segments of each paragraph. */

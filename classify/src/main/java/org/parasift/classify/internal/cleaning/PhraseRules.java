@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.text.JoinedWords;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
@@ -16,7 +18,7 @@ import org.parasift.token.Tokens;
  * Overrides the model for paragraphs and segments that contain a phrase. A phrase matches consecutive whole words, ignoring case, Unicode
  * normalization, invisible characters and punctuation. Keep phrases take precedence over drop phrases. Thread-safe.
  */
-final class PhraseRules {
+public final class PhraseRules {
     static final PhraseRules NONE = new PhraseRules(List.of(), List.of());
 
     /** The phrases by the hash of their first word. */

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
 
 import java.util.List;
 import java.util.Map;
@@ -9,54 +9,33 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.PhraseRules.Phrase;
-import org.parasift.classify.internal.text.export.ExportFields;
+import org.parasift.classify.internal.classifier.ExportedHeader;
+import org.parasift.classify.internal.cleaning.PhraseRules.Phrase;
 
-/**
- * What an export has about an article besides its text. Only phrase rules read it.
- *
- * @param title the headline in one line
- * @param headline the lines of the headline
- * @param fields the other lines, such as the source and the index fields
- * @param ruled the lines and labels to which keep and drop phrases apply
- */
-record ExportedHeader(String title, List<String> headline, String fields, ExportFields ruled) {
-    static final ExportedHeader NONE = new ExportedHeader("", List.of(), "", ExportFields.NONE);
-
-    ExportedHeader {
-        headline = List.copyOf(headline);
-    }
-
-    static ExportedHeader of(WebPage page) {
-        return new ExportedHeader(
-                page.metadata().title(),
-                page.tree().titles(),
-                page.tree().description(),
-                ExportFields.decode(page.tree().body()));
-    }
-
+/** Applies phrase rules to what an export has about an article besides its text. */
+record HeaderRules(ExportedHeader header, PhraseRules rules) {
     /**
      * Returns the title without the lines that are dropped, or empty if there is no headline.
      *
      * @param keptByDefault whether a line without a phrase stays
      */
-    Optional<String> titleAfter(PhraseRules rules, boolean keptByDefault) {
+    Optional<String> title(boolean keptByDefault) {
+        List<String> headline = header.headline();
         if (headline.isEmpty()) {
             return Optional.empty();
         }
-        List<String> kept = headline.stream()
-                .filter(line -> isKept(line, rules, keptByDefault))
-                .toList();
-        return Optional.of(kept.size() == headline.size() ? title : String.join(" ", kept));
+        List<String> kept =
+                headline.stream().filter(line -> isKept(line, keptByDefault)).toList();
+        return Optional.of(kept.size() == headline.size() ? header.title() : String.join(" ", kept));
     }
 
     /** Returns the lines that keep phrases match, with the rest of a headline that one of them belongs to. */
-    KeptLines keptBy(PhraseRules rules) {
+    KeptLines keptLines() {
         return rules.keep.isEmpty()
                 ? KeptLines.NONE
                 : new KeptLines(
-                        List.copyOf(kept(ruled.above(), rules).values()),
-                        List.copyOf(kept(ruled.below(), rules).values()));
+                        List.copyOf(kept(header.ruled().above()).values()),
+                        List.copyOf(kept(header.ruled().below()).values()));
     }
 
     /**
@@ -65,13 +44,13 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
      * @param lines lines of the export, which may include the headline
      * @return the keep phrase by line index, for the headline lines that match no phrase themselves
      */
-    Map<Integer, Phrase> keeperOfHeadline(List<String> lines, PhraseRules rules) {
+    Map<Integer, Phrase> keeperOfHeadline(List<String> lines) {
         List<Integer> indices = indicesOfHeadline(lines);
         for (int index : indices) {
-            Phrase phrase = phraseIn(lines.get(index), rules);
+            Phrase phrase = phraseIn(lines.get(index));
             if (phrase != null && phrase.keep()) {
                 return indices.stream()
-                        .filter(own -> phraseIn(lines.get(own), rules) == null)
+                        .filter(own -> phraseIn(lines.get(own)) == null)
                         .collect(Collectors.toMap(own -> own, own -> phrase));
             }
         }
@@ -79,19 +58,21 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
     }
 
     /** Returns the kept lines above the text, and among them the other lines of the headline, in the order of the export. */
-    List<RuledLine> headlineAndKeptAbove(PhraseRules rules) {
-        SortedMap<Integer, RuledLine> lines = kept(ruled.above(), rules);
-        List<Integer> indices = indicesOfHeadline(ruled.above());
+    List<RuledLine> headlineAndKeptAbove() {
+        List<String> headline = header.headline();
+        SortedMap<Integer, RuledLine> lines = kept(header.ruled().above());
+        List<Integer> indices = indicesOfHeadline(header.ruled().above());
         for (int i = 0; i < headline.size(); i++) {
-            int index = indices.isEmpty() ? ruled.above().size() + i : indices.get(i);
+            int index = indices.isEmpty() ? header.ruled().above().size() + i : indices.get(i);
             String line = headline.get(i);
-            lines.putIfAbsent(index, new RuledLine(line, Optional.ofNullable(phraseIn(line, rules))));
+            lines.putIfAbsent(index, new RuledLine(line, Optional.ofNullable(phraseIn(line))));
         }
         return List.copyOf(lines.values());
     }
 
     /** Finds the headline. A label such as {@code HEADLINE:} may precede its first line. */
     private List<Integer> indicesOfHeadline(List<String> lines) {
+        List<String> headline = header.headline();
         int count = headline.size();
         // A single line could also be the end of a field, as "Ukraine" is of "Voice of Ukraine".
         int first = count == 1 ? lines.indexOf(headline.get(0)) : -1;
@@ -107,11 +88,11 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
     }
 
     /** Returns the kept lines by their index. */
-    private SortedMap<Integer, RuledLine> kept(List<String> lines, PhraseRules rules) {
-        Map<Integer, Phrase> keeper = keeperOfHeadline(lines, rules);
+    private SortedMap<Integer, RuledLine> kept(List<String> lines) {
+        Map<Integer, Phrase> keeper = keeperOfHeadline(lines);
         SortedMap<Integer, RuledLine> kept = new TreeMap<>();
         for (int i = 0; i < lines.size(); i++) {
-            Phrase phrase = keeper.containsKey(i) ? keeper.get(i) : phraseIn(lines.get(i), rules);
+            Phrase phrase = keeper.containsKey(i) ? keeper.get(i) : phraseIn(lines.get(i));
             if (phrase != null && phrase.keep()) {
                 kept.put(i, new RuledLine(lines.get(i), Optional.of(phrase)));
             }
@@ -119,12 +100,12 @@ record ExportedHeader(String title, List<String> headline, String fields, Export
         return kept;
     }
 
-    private static boolean isKept(String line, PhraseRules rules, boolean byDefault) {
-        Phrase phrase = phraseIn(line, rules);
+    private boolean isKept(String line, boolean byDefault) {
+        Phrase phrase = phraseIn(line);
         return phrase == null ? byDefault : phrase.keep();
     }
 
-    private static @Nullable Phrase phraseIn(String line, PhraseRules rules) {
+    private @Nullable Phrase phraseIn(String line) {
         return rules.winners(List.of(line)).get(0);
     }
 

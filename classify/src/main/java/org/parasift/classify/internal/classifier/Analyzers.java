@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
 import java.lang.ref.SoftReference;
 import java.util.function.Function;

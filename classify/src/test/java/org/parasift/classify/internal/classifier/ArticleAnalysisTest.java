@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,9 +6,17 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.RemovedSpan;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
+import org.parasift.classify.internal.cleaning.CleaningResult;
+import org.parasift.classify.internal.cleaning.CleaningRules;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.text.ParagraphSplitter;
 
 class ArticleAnalysisTest {
     private static final String FOOTER = "The Andean Herald is printed in Piura by a workers' cooperative.";
@@ -35,12 +43,14 @@ class ArticleAnalysisTest {
         }
     };
 
-    private final ArticleCleaner cleaner =
-            ArticleCleaner.of(ParagraphClassifier.of(model, analyzers)).drop("weather in");
+    private CleaningResult clean() {
+        ArticleScoring scoring = ArticleClassifier.of(model, analyzers).score(ParagraphSplitter.split("", TEXT));
+        return CleaningRules.NONE.dropping(List.of("weather in")).clean(scoring);
+    }
 
     @Test
     void oneRequestGivesEverythingButTheReasons() {
-        CleanedArticle cleaned = cleaner.clean(TEXT);
+        CleaningResult cleaned = clean();
         assertThat(cleaned.text())
                 .startsWith("Peru and Ecuador")
                 .doesNotContain("Subscribe", "Twitter", "Weather", "Herald");
@@ -54,7 +64,7 @@ class ArticleAnalysisTest {
 
     @Test
     void oneMoreRequestGivesAllReasons() {
-        CleanedArticle cleaned = cleaner.clean(TEXT);
+        CleaningResult cleaned = clean();
         List<RemovedSpan> cached = ArticleCleaner.of(ParagraphClassifier.of(model))
                 .drop("weather in")
                 .clean(TEXT)

@@ -1,9 +1,10 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.pipeline.Analyzer;
 

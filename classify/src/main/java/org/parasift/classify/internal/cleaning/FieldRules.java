@@ -1,11 +1,12 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.cleaning;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.classify.PhraseRules.Phrase;
-import org.parasift.classify.Predictions.Entry;
+import org.parasift.classify.internal.classifier.ExportedText;
+import org.parasift.classify.internal.cleaning.PhraseRules.Phrase;
+import org.parasift.classify.internal.cleaning.Predictions.Entry;
 
 /** Applies phrase rules to the parts of an export that the model does not read: its fields and their labels. */
 record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabels) {
@@ -17,7 +18,7 @@ record FieldRules(ExportedText export, PhraseRules rules, List<String> dropLabel
         List<String> lines = predictions.paragraphs().stream()
                 .map(line -> String.join("", export.fieldAndBody(line.verdict().paragraph())))
                 .toList();
-        Map<Integer, Phrase> keeper = export.header().keeperOfHeadline(lines, rules);
+        Map<Integer, Phrase> keeper = new HeaderRules(export.header(), rules).keeperOfHeadline(lines);
         List<Entry> paragraphs = new ArrayList<>();
         List<Entry> segments = new ArrayList<>();
         for (List<Entry> own : predictions.segmentsByParagraph()) {

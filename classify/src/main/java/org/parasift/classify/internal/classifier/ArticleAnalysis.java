@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.parasift.classify.Template;
+import org.parasift.classify.Topic;
+import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.pipeline.score.TemplateScorer;
 import org.parasift.classify.internal.pipeline.unit.DecisionCause;
 import org.parasift.classify.internal.pipeline.unit.ScoredSegment;
-import org.parasift.classify.internal.pipeline.unit.Unit;
-import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
-import org.parasift.text.Paragraph;
 
 /**
  * Holds everything that cleaning needs to know about an article, except the reasons for its predictions. Immutable, so it
@@ -25,9 +25,9 @@ import org.parasift.text.Paragraph;
  * @param topic empty if the model has no topic model
  * @param language the code of the article's language
  */
-record ArticleAnalysis(
+public record ArticleAnalysis(
         Results paragraphs, Results segments, Set<Integer> continuations, Optional<Topic> topic, String language) {
-    ArticleAnalysis {
+    public ArticleAnalysis {
         continuations = Set.copyOf(continuations);
     }
 
@@ -38,8 +38,8 @@ record ArticleAnalysis(
      * @param causes what made the decision of each
      * @param templates the site templates that decide some of them, by index
      */
-    record Results(List<Verdict> verdicts, List<DecisionCause> causes, Map<Integer, Template> templates) {
-        Results {
+    public record Results(List<Verdict> verdicts, List<DecisionCause> causes, Map<Integer, Template> templates) {
+        public Results {
             verdicts = List.copyOf(verdicts);
             causes = List.copyOf(causes);
             templates = Map.copyOf(templates);
@@ -54,27 +54,15 @@ record ArticleAnalysis(
                 if (segment.unit().prediction.scores().scorer() instanceof TemplateScorer scorer) {
                     templates.put(verdicts.size(), scorer.template());
                 }
-                verdicts.add(verdict(segment.unit(), segment.range(), names));
+                verdicts.add(UnitResults.verdict(segment.unit(), segment.range(), names));
                 causes.add(segment.unit().cause);
             }
             return new Results(verdicts, causes, templates);
         }
 
-        Optional<Template> template(int index) {
+        public Optional<Template> template(int index) {
             return Optional.ofNullable(templates.get(index));
         }
-    }
-
-    /** Copies the prediction of a unit, for a paragraph or segment in it. */
-    static Verdict verdict(Unit unit, Paragraph range, LabelNames names) {
-        UnitPrediction prediction = unit.prediction;
-        return new Verdict(
-                range,
-                names.named(prediction.labels().get(prediction.label())),
-                prediction.probabilities()[prediction.label()],
-                unit.decision,
-                new Probabilities(names.named(prediction.labels()), names.reordered(prediction.probabilities())),
-                unit.basis);
     }
 
     /** Finds the segments that were joined with the previous one, other than as rows of a table. */

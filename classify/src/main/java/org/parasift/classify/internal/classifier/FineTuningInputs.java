@@ -1,6 +1,5 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.classifier;
 
-import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.Pipeline;
 import org.parasift.classify.internal.pipeline.score.Correction;
 import org.parasift.classify.internal.pipeline.score.SingleTextScorer;
@@ -10,7 +9,6 @@ import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.text.Article;
 
 /** Receives the inputs that a {@code FineTuning} has at prediction time, in order to fit one. */
 @FunctionalInterface
@@ -28,14 +26,13 @@ public interface FineTuningInputs {
     /**
      * Extracts training inputs from an article. Skips paragraphs in languages that the model does not support.
      *
-     * @param classifier the classifier to correct
-     * @param article the article
+     * @param scoring the article, with the model to correct
      * @param into receives each paragraph in order
      */
-    static void extract(ParagraphClassifier classifier, Article article, FineTuningInputs into) {
+    static void extract(ArticleScoring scoring, FineTuningInputs into) {
         FeatureVector features = new FeatureVector();
-        Pipeline pipeline = ModelImpl.of(classifier.model()).pipeline();
-        UnitTable table = pipeline.analyzer().analyze(article, classifier.settings());
+        Pipeline pipeline = scoring.model().pipeline();
+        UnitTable table = pipeline.analyzer().analyze(scoring.article(), scoring.settings());
         for (int line = 0; line < table.lines(); line++) {
             UnitScores scores = table.ofLine(line).prediction.scores();
             if (scores.scorer() instanceof UnrelatedScorer || scores.scorer() instanceof SingleTextScorer) {

@@ -1,0 +1,110 @@
+package org.parasift.classify.internal.classifier;
+
+import org.parasift.classify.ArticleInput;
+import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.language.LanguageDetector;
+import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
+import org.parasift.classify.internal.text.site.ArticleSite;
+import org.parasift.text.Article;
+
+/**
+ * A model with the options that apply to all articles, and the buffers of the threads that use it. It knows nothing about any
+ * one article. Immutable and thread-safe; a new model needs new buffers, so create one and share it.
+ */
+public final class ArticleClassifier {
+    private final ModelImpl model;
+    private final Analyzers analyzers;
+    private final MarkupSetting markup;
+
+    /** The settings of an article without a site or a title. */
+    private final ArticleSettings defaults;
+
+    private ArticleClassifier(ModelImpl model, Analyzers analyzers, MarkupSetting markup, ArticleSettings defaults) {
+        this.model = model;
+        this.analyzers = analyzers;
+        this.markup = markup;
+        this.defaults = defaults;
+    }
+
+    /** Creates a classifier that reads the markup of pages only if the model asks for it. */
+    public static ArticleClassifier of(Model model) {
+        ModelImpl own = ModelImpl.of(model);
+        return of(own, new Analyzers(own.pipeline()::analyzer));
+    }
+
+    static ArticleClassifier of(ModelImpl model, Analyzers analyzers) {
+        MarkupSetting markup = model.usesMarkup() ? MarkupSetting.BUILT_IN : MarkupSetting.IGNORED;
+        return new ArticleClassifier(model, analyzers, markup, ArticleSettings.DEFAULT);
+    }
+
+    public ModelImpl model() {
+        return model;
+    }
+
+    public MarkupSetting markup() {
+        return markup;
+    }
+
+    /** Returns a copy with another model and the same options. */
+    public ArticleClassifier with(ModelImpl other) {
+        return new ArticleClassifier(other, new Analyzers(other.pipeline()::analyzer), markup, defaults);
+    }
+
+    public ArticleClassifier with(MarkupSetting other) {
+        return new ArticleClassifier(model, analyzers, other, defaults);
+    }
+
+    /** Returns a copy that bypasses the topic filter. It shares the buffers, and so reuses the last scores of each thread. */
+    public ArticleClassifier anyTopic() {
+        return new ArticleClassifier(model, analyzers, markup, defaults.withAnyTopic(true));
+    }
+
+    /** Prepares an article of which only the text is known. */
+    public ArticleScoring score(Article article) {
+        return score(ArticleContext.of(article));
+    }
+
+    /** Prepares an article. The model runs when a result is requested. */
+    public ArticleScoring score(ArticleInput input) {
+        ArticleContext context = ArticleContext.of(input);
+        return new ArticleScoring(model, analyzers, settings(context), markup, context);
+    }
+
+    private ArticleSettings settings(ArticleContext context) {
+        ArticleSettings settings = defaults;
+        if (model.pipeline().usesSite()) {
+            settings = model.templates().isEmpty()
+                    ? settings.withSite(ArticleSite.parse(context.site()).get())
+                    : settings.withTemplateSite(context.templateSite());
+        }
+        String title = model.topicFilter().isPresent() ? context.title() : "";
+        if (title.isEmpty() && !markup.isIgnored()) {
+            title = context.page().map(page -> page.metadata().title()).orElse("");
+        }
+        return settings.withTitle(title);
+    }
+
+    /** Returns the scoring of single texts without a site or a title. */
+    public TextScoring texts() {
+        return new TextScoring(model, analyzers, defaults);
+    }
+
+    /** Returns the code of a text's language, or {@code und} if it is unknown or this is not a news model. */
+    public String identifyLanguage(String text) {
+        return model.pipeline()
+                .languageDetector()
+                .map(detector -> detector.identify(text))
+                .orElse(LanguageDetector.UNKNOWN);
+    }
+
+    /**
+     * Puts back the line breaks of a flattened article, without classifying it. Literal breaks such as {@code NEWLINE_CHAR}
+     * become real ones, and a very long line is split at likely paragraph ends, which include most sentence ends.
+     *
+     * @return a new article, or the same one if it has no such lines or the model cannot divide lines
+     */
+    public Article restoreLineBreaks(Article article) {
+        return analyzers.use(analyzer -> analyzer.restoreLineBreaks(article));
+    }
+}

@@ -1,0 +1,23 @@
+package org.parasift.classify.internal.classifier;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.parasift.features.internal.recipe.FeatureRecipe;
+
+/** Applies a model to each text of a list. */
+public final class TextLists {
+    private TextLists() {}
+
+    /**
+     * Returns the results in the order of the texts. A sentence encoder takes milliseconds per text, so it runs on all cores.
+     * It still gets one text at a time, because the padding in a batch would make a vector depend on the other texts.
+     *
+     * @param recipe the features of the model
+     * @param predict a thread-safe function
+     */
+    public static <T> List<T> map(List<String> texts, FeatureRecipe recipe, Function<String, T> predict) {
+        Stream<String> each = recipe.encoder().isPresent() ? texts.parallelStream() : texts.stream();
+        return each.map(predict).toList();
+    }
+}

@@ -1,0 +1,35 @@
+package org.parasift.classify.internal.classifier;
+
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Probabilities;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.pipeline.unit.Unit;
+import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
+import org.parasift.text.Paragraph;
+
+/** Copies results out of the reusable units of an analyzer, under the model's own names for its labels. */
+final class UnitResults {
+    private UnitResults() {}
+
+    /** Copies the prediction of a unit, for a paragraph or segment in it. */
+    static Verdict verdict(Unit unit, Paragraph range, LabelNames names) {
+        UnitPrediction prediction = unit.prediction;
+        return new Verdict(
+                range,
+                names.named(prediction.labels().get(prediction.label())),
+                prediction.probabilities()[prediction.label()],
+                unit.decision,
+                new Probabilities(names.named(prediction.labels()), names.reordered(prediction.probabilities())),
+                unit.basis);
+    }
+
+    /** Explains the prediction of a unit, for a paragraph or segment in it. */
+    static Explanation explanation(Unit unit, Paragraph range, LabelNames names) {
+        Explanation own = unit.prediction.explain(verdict(unit, range, names));
+        String label = names.named(own.label());
+        return label.equals(own.label())
+                ? own
+                : new Explanation(own.verdict(), label, own.output(), own.score(), own.reasons());
+    }
+}
