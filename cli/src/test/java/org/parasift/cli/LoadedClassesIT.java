@@ -60,7 +60,7 @@ class LoadedClassesIT {
         assertThat(Files.readAllLines(folder.resolve("classes.log")))
                 .anyMatch(line -> line.contains(".NetworkPass "))
                 .anyMatch(line -> line.contains(".PagePasses "))
-                .filteredOn(line -> line.contains(".internal.legacy.") || line.contains(".features.cohesion."))
+                .filteredOn(line -> line.contains(".internal.legacy.") || line.contains(".features.internal.cohesion."))
                 .isEmpty();
     }
 }

@@ -18,6 +18,7 @@ public final class FeatureExtractor {
     /** The buffers for the methods that return new vectors. */
     private record Scratch(Page page, FeatureVector vector) {}
 
+    @SuppressWarnings("ThreadLocalUsage") // the buffers are freed with their extractor
     private final ThreadLocal<Scratch> scratch =
             ThreadLocal.withInitial(() -> new Scratch(new Page(), new FeatureVector()));
 

@@ -58,6 +58,7 @@ class RecipeSyntaxTest {
             words edges=true            => (expected words [orders=1,2] [edges=yes])
             words orders=               => orders '' (expected ascending numbers
             chars                       => 'chars' (expected chars orders=3,4)
+            terms zz=a                  => (expected terms 1f=word:read+more)
             shape size=2                => 'shape size=2' (expected shape)
             shape cues shape            => 'shape' (expected each family once)
             words idf=true              => 'weighting idf=true' (expected weighting tf=binary|count|sublinear idf=yes|no

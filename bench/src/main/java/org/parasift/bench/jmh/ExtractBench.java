@@ -7,10 +7,10 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.LabelledText;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Page;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /** How fast are unigrams and bigrams extracted from texts of 1.3 kB? Each method returns the feature count. */

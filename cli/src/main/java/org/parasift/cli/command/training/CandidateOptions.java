@@ -39,7 +39,7 @@ final class CandidateOptions {
     @Option(
             names = "--recipe",
             paramLabel = "RECIPE",
-            converter = Recipe.class,
+            converter = RecipeConverter.class,
             description =
                     "Features to extract: articles, texts or words, each optionally with +vectors, or a recipe"
                             + " file (default: chosen from the data). Repeat the option to select the best by cross-validation.")
@@ -77,7 +77,7 @@ final class CandidateOptions {
         }
     }
 
-    static final class Recipe implements ITypeConverter<NamedRecipe> {
+    static final class RecipeConverter implements ITypeConverter<NamedRecipe> {
         @Override
         public NamedRecipe convert(String value) {
             try {

@@ -1,4 +1,7 @@
-/** Defines the feature families. Start with FeatureFamily. */
+/**
+ * Defines the feature families, one record each. Start with {@code FeatureFamily}. {@code WordGrams} is a typical
+ * {@code SparseFamily}, and {@code NeighbourColumns} a typical {@code DenseFamily}, whose numbers are {@code Column}s.
+ */
 @NullMarked
 package org.parasift.features.internal.family;
 

@@ -3,7 +3,6 @@ package org.parasift.features.internal.learned;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureVector;
 
 /** Scores a text with linear models over its words. The scores become dense features. Immutable and thread-safe. */
@@ -22,8 +21,8 @@ public interface TextScorer {
     /**
      * Computes all scores.
      *
-     * @param bag the weighted sparse features of a paragraph, or those of an article by {@link
-     *     FeatureRecipe#ofWholeArticles}
+     * @param bag the weighted sparse features of a paragraph, or those of an article by
+     *     {@code FeatureRecipe.ofWholeArticles}
      * @param into receives one score per name
      */
     void score(FeatureVector bag, double[] into);

@@ -1,4 +1,6 @@
-/** Holds the data that feature families learn in training. Start with Knowledge. */
+/**
+ * Holds the data that feature families learn in training. Start with {@code Knowledge}.
+ */
 @NullMarked
 package org.parasift.features.internal.learned;
 

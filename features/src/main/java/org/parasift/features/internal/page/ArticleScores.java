@@ -1,7 +1,6 @@
 package org.parasift.features.internal.page;
 
 import org.parasift.features.internal.learned.TextScorer;
-import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /** The scores that a {@link TextScorer} gives to the words of an article and of its paragraphs. */
 public interface ArticleScores {
@@ -19,6 +18,6 @@ public interface ArticleScores {
     /** Returns the same mean over the article's lead. */
     double lead(int score);
 
-    /** Returns the score of the whole article as one text; see {@link FeatureRecipe#ofWholeArticles}. */
+    /** Returns the score of the whole article as one text; see {@code FeatureRecipe.ofWholeArticles}. */
     double whole(int score);
 }

@@ -1,4 +1,6 @@
-/** Holds an open article and caches its analyses. Start with Page. */
+/**
+ * Holds an open article and caches its analyses. Start with {@code Page}.
+ */
 @NullMarked
 package org.parasift.features.internal.page;
 

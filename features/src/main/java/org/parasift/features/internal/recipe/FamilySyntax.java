@@ -114,7 +114,11 @@ enum FamilySyntax {
         List<String> names = new ArrayList<>();
         for (String term : terms) {
             int equals = term.indexOf('=');
-            keys.add(Long.parseUnsignedLong(term.substring(0, equals), 16));
+            String key = term.substring(0, equals);
+            if (!key.matches("\\p{XDigit}{1,16}")) {
+                throw new Clause.Malformed();
+            }
+            keys.add(Long.parseUnsignedLong(key, 16));
             names.add(URLDecoder.decode(term.substring(equals + 1), StandardCharsets.UTF_8));
         }
         return new TermColumns(keys, names);

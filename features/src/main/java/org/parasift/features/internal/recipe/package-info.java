@@ -1,4 +1,9 @@
-/** Parses recipes and compiles them to extractors. Start with FeatureRecipe. */
+/**
+ * Parses recipes and compiles them to extractors. Start with {@code FeatureRecipe}, then {@code FeatureExtractor}.
+ *
+ * <p>{@code ClauseSplitter} divides a recipe's text, {@code RecipeParser} interprets the clauses, and {@code FamilySyntax} lists the
+ * families. {@code DocumentFrequencies} learns an IDF from texts.
+ */
 @NullMarked
 package org.parasift.features.internal.recipe;
 

@@ -1,4 +1,6 @@
-/** Extracts one vector for a whole article, for the topic model. Start with ArticleWords. */
+/**
+ * Extracts one vector for a whole article, for the topic model. Start with {@code ArticleWords}.
+ */
 @NullMarked
 package org.parasift.features.internal.topic;
 

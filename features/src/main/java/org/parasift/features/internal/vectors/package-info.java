@@ -1,4 +1,6 @@
-/** Reads pretrained vectors. Start with VectorTable. */
+/**
+ * Reads pretrained vectors. Start with {@code VectorTable}, whose {@code Subwords} map a text to its rows.
+ */
 @NullMarked
 package org.parasift.features.internal.vectors;
 
