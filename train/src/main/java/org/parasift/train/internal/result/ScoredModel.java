@@ -25,11 +25,9 @@ import org.parasift.train.internal.tuning.GuessingCheck;
 /**
  * A model that gives each row one label, with its cross-validation.
  *
- * @param predictions the held-out predictions behind the evaluation
  * @param model the model, fitted on all rows
  */
-public record ScoredModel(
-        Split split, Evaluation evaluation, List<Prediction> predictions, Model model, List<String> warnings) {
+public record ScoredModel(Split split, Evaluation evaluation, Model model, List<String> warnings) {
     /** With fewer rows, a warning says that the scores are unreliable. */
     private static final int ENOUGH_ROWS = 1000;
 
@@ -37,19 +35,12 @@ public record ScoredModel(
     private static final int NAMED_LABELS = 5;
 
     public ScoredModel {
-        predictions = List.copyOf(predictions);
         warnings = List.copyOf(warnings);
     }
 
     /** Completes the manifest of a fine-tuned model with its data and scores. */
     public static ScoredModel fineTuned(
-            Model tuned,
-            String baseName,
-            Corpus corpus,
-            long seed,
-            Split split,
-            Evaluation evaluation,
-            List<Prediction> predictions) {
+            Model tuned, String baseName, Corpus corpus, long seed, Split split, Evaluation evaluation) {
         Set<String> known = Set.copyOf(evaluation.leaked());
         boolean isHeldOut = corpus.counted().stream()
                 .anyMatch(row -> !known.contains(row.article().id()));
@@ -73,20 +64,25 @@ public record ScoredModel(
         if (corpus.counted().size() > FineTuner.MOST_PARAGRAPHS) {
             warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
         }
-        return new ScoredModel(split, evaluation, predictions, tuned.withManifest(manifest), warnings);
+        return new ScoredModel(split, evaluation, tuned.withManifest(manifest), warnings);
+    }
+
+    /** Returns the held-out predictions behind the evaluation. */
+    public List<Prediction> predictions() {
+        return evaluation.predictions();
     }
 
     /** Returns a copy with other warnings before its own. */
     public ScoredModel warned(List<String> first) {
         List<String> all = Stream.concat(first.stream(), warnings.stream()).toList();
-        return new ScoredModel(split, evaluation, predictions, model, all);
+        return new ScoredModel(split, evaluation, model, all);
     }
 
     /** Returns a copy whose manifest lists the settings that were compared for a model from scratch. */
     public ScoredModel withChoice(List<String> tried) {
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.putAll(TrainingManifest.ofChoice(tried));
-        return new ScoredModel(split, evaluation, predictions, model.withManifest(manifest), warnings);
+        return new ScoredModel(split, evaluation, model.withManifest(manifest), warnings);
     }
 
     /** Returns a copy whose model removes its label {@code spam} only if the user names it. */
@@ -95,18 +91,18 @@ public record ScoredModel(
             return this;
         }
         Model marked = model.withManifest(DropLabelRequirement.addedTo(model.manifest()));
-        return new ScoredModel(split, evaluation, predictions, marked, warnings);
+        return new ScoredModel(split, evaluation, marked, warnings);
     }
 
     /** Returns a copy whose evaluation also scores what cleaning removes. */
     public ScoredModel withRemovals() {
-        return new ScoredModel(split, evaluation.withDecisions(model.policy()), predictions, model, warnings);
+        return new ScoredModel(split, evaluation.withDecisions(model.policy()), model, warnings);
     }
 
     /** Returns the copy that a run ends with: it remembers the columns of its data, and warns about poor scores. */
     public ScoredModel finished(CsvColumns columns) {
         Model complete = model.withManifest(TrainingColumns.addTo(model.manifest(), columns));
-        return new ScoredModel(split, evaluation, predictions, complete, warnings).checked();
+        return new ScoredModel(split, evaluation, complete, warnings).checked();
     }
 
     /** Returns the scores and folds, as the metrics file has them. */

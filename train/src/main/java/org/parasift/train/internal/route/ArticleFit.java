@@ -94,7 +94,7 @@ final class ArticleFit {
     ScoredModel scored(Split split, List<Fold> folds) {
         List<Prediction> predictions = predictions(folds);
         Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, List.copyOf(known), model.policy());
-        return ScoredModel.fineTuned(model, base.name(), corpus, seed, split, evaluation, predictions);
+        return ScoredModel.fineTuned(model, base.name(), corpus, seed, split, evaluation);
     }
 
     /** Returns the {@link #scorable} predictions of all folds. */

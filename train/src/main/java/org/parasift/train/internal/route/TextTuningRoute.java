@@ -94,10 +94,10 @@ final class TextTuningRoute implements Route {
         objection.ifPresent(found -> warnings.add(0, found + "."));
 
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, ofTuned, List.of(), tuned.policy());
-        ScoredModel scored = data.named(ScoredModel.fineTuned(
-                        thresholds.applyTo(tuned), base.name(), corpus, options.seed(), split, evaluation, ofTuned)
-                .withChoice(scratch.lines())
-                .warned(warnings));
+        ScoredModel scored = data.named(
+                ScoredModel.fineTuned(thresholds.applyTo(tuned), base.name(), corpus, options.seed(), split, evaluation)
+                        .withChoice(scratch.lines())
+                        .warned(warnings));
         return new Outcome.FineTuning(
                 data.reason(),
                 data.corpus(),

@@ -76,6 +76,6 @@ record TuningData(Corpus corpus, CsvColumns columns, CleaningLabels labels) {
             manifest.putAll(TrainingManifest.ofScores(evaluation.scores()));
         }
         return new ScoredModel(
-                labels.named(trained.split()), evaluation, rows, model.withManifest(manifest), trained.warnings());
+                labels.named(trained.split()), evaluation, model.withManifest(manifest), trained.warnings());
     }
 }

@@ -93,8 +93,7 @@ public record LinearTraining(
         manifest.putAll(rows.provenance(trainer));
         model = withDropRule(thresholds.applyTo(model.withManifest(manifest)), thresholds, labels);
         progress.step("writing", steps - 1, steps);
-        ScoredModel scored =
-                new ScoredModel(split, evaluation, thresholds.predictions(), model, warnings(tried.size()));
+        ScoredModel scored = new ScoredModel(split, evaluation, model, warnings(tried.size()));
         return hasSeenArticle() || !labels.dropLabels().isEmpty() ? scored : scored.requiringDropLabel();
     }
 
