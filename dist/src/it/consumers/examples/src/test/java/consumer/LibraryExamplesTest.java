@@ -2,6 +2,7 @@ package consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -100,7 +101,9 @@ class LibraryExamplesTest {
     @Test
     void trainsAClassifierWithOneLabelPerText() throws Exception {
         copyFolder("docs/examples");
-        assertEquals(List.of("1.0", "sport"), run("text-classification.md", "One label in Java"));
+        String output = examples("docs/guides/text-classification.md").get(0).group(3);
+        List<String> shown = nonBlankLines(output.replace("…", ">> omitted >>"));
+        assertLinesMatch(shown, run("text-classification.md", "One label in Java"));
     }
 
     @Test
@@ -120,8 +123,10 @@ class LibraryExamplesTest {
     }
 
     private static List<MatchResult> examples(String page) throws Exception {
-        List<MatchResult> examples =
-                WITH_OUTPUT.matcher(Files.readString(ROOT.resolve(page))).results().toList();
+        List<MatchResult> examples = WITH_OUTPUT
+                .matcher(Files.readString(ROOT.resolve(page)))
+                .results()
+                .toList();
         assertFalse(examples.isEmpty(), "no example in " + page);
         return examples;
     }
