@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
 
@@ -15,6 +16,6 @@ public final class BuiltInParts {
     }
 
     public static LearnedDetector detector() {
-        return ModelImpl.of(MODEL).languageDetector().orElseThrow();
+        return LanguageIdModelImpl.detectorOf(MODEL.languageIdModel().orElseThrow());
     }
 }

@@ -22,6 +22,8 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.settings.FixedRule;
+import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.features.internal.sparse.Idf;
 
 /** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */
@@ -63,11 +65,12 @@ class ChangedModelsTest {
 
     @Test
     void everyMethodThatReturnsAModelIsCovered() {
-        List<String> methods = Stream.of(Model.class.getMethods())
-                .filter(method -> method.getReturnType() == Model.class && !Modifier.isStatic(method.getModifiers()))
+        List<String> methods = Stream.of(ModelImpl.class.getMethods())
+                .filter(method ->
+                        method.getReturnType() == ModelImpl.class && !Modifier.isStatic(method.getModifiers()))
                 .map(Method::getName)
                 .toList();
-        assertThat(changes(new Random(0))).map(Change::method).containsExactlyInAnyOrderElementsOf(methods);
+        assertThat(changes(new Random(0))).map(Change::method).hasSameElementsAs(methods);
     }
 
     /** The first case applies all changes, and the others some. */
@@ -131,9 +134,12 @@ class ChangedModelsTest {
                 new Change("anySubject", Model::anySubject),
                 new Change("compact", m -> ModelImpl.of(m).compact(2)),
                 // Stored tree models can have a correction too.
+                new Change("with", m -> TreeParts.corrected(m, FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
+                new Change("withLabelNames", m -> ModelImpl.of(m).withLabelNames(new LabelNames("keep", "drop"))),
                 new Change(
-                        "fineTuned",
-                        m -> ModelImpl.of(m).withCorrection(FineTuning.of(0.5 + p, p, keys, weights, p < 0.5))),
+                        "withNetworkParts",
+                        m -> ModelImpl.of(m).withNetworkParts(parts -> parts.withSettings(PassSettings.DEFAULT))),
+                new Change("withTaughtSpam", m -> ModelImpl.of(m).withTaughtSpam(TEXTS.subList(2, 3), List.of())),
                 new Change("keepOtherLanguages", Model::keepOtherLanguages),
                 new Change(
                         "withDropLabels",
@@ -148,23 +154,26 @@ class ChangedModelsTest {
                 new Change("keepUnrelated", Model::keepUnrelated),
                 new Change("with", m -> ModelImpl.of(m).with(calibration)),
                 new Change(
-                        "with", m -> m.withPolicy(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),
+                        "withPolicy",
+                        m -> m.withPolicy(new DecisionPolicy(m.labels().get(p < 0.2 ? 0 : 1), p / 2, p))),
                 new Change("withBuiltInMarkup", Model::withBuiltInMarkup),
                 new Change("withDropThreshold", m -> m.withDropThreshold(1 - p)),
                 new Change("withGolden", m -> ModelImpl.of(m).withGolden(TEXTS)),
                 new Change(
-                        "withLanguageIdModel",
+                        "withNewsParts",
                         m -> ModelImpl.of(m)
-                                .withLanguageIdModel(donor.languageIdModel().orElseThrow())),
+                                .withNewsParts(parts -> parts.withLanguageId(
+                                        donor.languageIdModel().orElseThrow()))),
                 new Change("withManifest", m -> m.withManifest(p < 0.5 ? Map.of("markup", "none") : donor.manifest())),
                 new Change("withNames", m -> ModelImpl.of(m).withNames(Map.of(keys[0], "name"))),
                 new Change(
-                        "withSegmentModel",
+                        "withNewsParts",
                         m -> ModelImpl.of(m)
-                                .withSegmentModel(donor.segmentModel().orElseThrow())),
+                                .withNewsParts(parts ->
+                                        parts.withSegments(donor.segmentModel().orElseThrow()))),
                 new Change("withSubjectThreshold", m -> ModelImpl.of(m).withSubjectThreshold(p / 2)),
                 new Change("withTemplates", m -> m.withTemplates(templates)),
-                new Change("withTopicModel", m -> ModelImpl.of(m).withTopicModel(topic)),
+                new Change("withNewsTopic", m -> ModelImpl.of(m).withNewsTopic(topic)),
                 new Change("without", m -> ModelImpl.of(m).without(rule)));
     }
 }

@@ -34,7 +34,7 @@ class CloseLanguagesTest {
         VectorTable table = VectorTable.of(List.of("embargo"), List.of(new float[] {1}));
         SubwordWeights weights = SubwordWeights.of(table, new float[] {1}, new float[] {1});
         TopicModel topic = builtIn.topicModel().orElseThrow().withSubwords(weights, "en", margins);
-        return ModelSections.parse(ModelSections.bytes(builtIn.withTopicModel(topic)));
+        return ModelSections.parse(ModelSections.bytes(builtIn.withNewsTopic(topic)));
     }
 
     private static Topic topic(Model model, String text) {
@@ -56,7 +56,9 @@ class CloseLanguagesTest {
 
     @Test
     void fineTuningAndSavingKeepTheGroups() {
-        Model tuned = ModelImpl.of(model(GROUPS)).fineTuned(FineTuning.of(1, 0.1, new long[0], new double[0], false));
+        Model tuned = ModelImpl.of(model(GROUPS))
+                .fineTuned(FineTuning.of(1, 0.1, new long[0], new double[0], false))
+                .orElseThrow();
         Model read = ModelSections.parse(ModelSections.bytes(tuned));
         assertThat(topic(read, INDONESIAN_OR_MALAY)).isEqualTo(topic(model(GROUPS), INDONESIAN_OR_MALAY));
     }

@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.Optional;
 import org.parasift.classify.internal.legacy.ContextScorer;
+import org.parasift.classify.internal.legacy.Generation;
 import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.Pipeline;
@@ -15,18 +16,20 @@ final class ContextRows {
     static final String FIRST_SCORE = "context:first";
 
     private final Pipeline pipeline;
+    private final boolean hasLayout;
     private final ContextScorer scorer;
     private final Page page = new Page();
 
     ContextRows(Model model) {
-        TreeScorer own = (TreeScorer) ModelImpl.of(model).scorer();
+        TreeScorer own = TreeParts.scorer(model);
         this.pipeline = ModelImpl.of(model).pipeline();
+        this.hasLayout = Generation.of(own).hasLayout();
         // Without a second stage, the scorer computes every column.
         this.scorer = new TreeScorer(own.trees(), own.smoothing(), Optional.empty()).worker(pipeline.extractor(), page);
     }
 
     void open(Article article) {
-        Layout layout = pipeline.generation().hasLayout() ? new Layout(article) : null;
+        Layout layout = hasLayout ? new Layout(article) : null;
         scorer.reset(layout);
         page.open(
                 layout == null ? article : layout.article(),

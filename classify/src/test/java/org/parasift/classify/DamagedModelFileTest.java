@@ -164,7 +164,7 @@ class DamagedModelFileTest {
         System.arraycopy(trees, runs, both, at, 20);
         System.arraycopy(linear, at, both, at + 20, linear.length - at);
         seal(both);
-        assertRefused(both, "section RUNS without section TREE");
+        assertRefused(both, "section RUNS does not belong in this kind of model");
     }
 
     /** If a column has been renamed, the trees could read the wrong values. */

@@ -103,7 +103,7 @@ class DecisionReasonsTest {
         long[] keys = {1};
         TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.9);
         ParagraphClassifier classifier = ParagraphClassifier.of(
-                        random.nextInt(4) == 0 ? ModelImpl.of(model).withTopicModel(undecided) : model)
+                        random.nextInt(4) == 0 ? ModelImpl.of(model).withNewsTopic(undecided) : model)
                 .withMarkup(Markup.BUILT_IN);
         return ArticleCleaner.of(withTemplates(random.nextInt(3) == 0 ? classifier.anyTopic() : classifier));
     }

@@ -26,7 +26,10 @@ class DropThresholdTest {
     void aFineTunedModelDropsFromTheThresholdToo(double threshold) {
         FineTuning tuning = FineTuning.of(1, 0.1, new long[0], new double[0], false);
         assertDropsFrom(
-                threshold, ModelImpl.of(ParagraphClassifier.builtIn().model()).fineTuned(tuning));
+                threshold,
+                ModelImpl.of(ParagraphClassifier.builtIn().model())
+                        .fineTuned(tuning)
+                        .orElseThrow());
     }
 
     private static void assertDropsFrom(double threshold, Model model) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.layout.SourceRange;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.layout.UnitReader;
@@ -21,7 +22,8 @@ class EntitiesTest {
 
     private static UnitLayout read(String text, boolean decodes) {
         Model model = ParagraphClassifier.builtIn().model();
-        var english = ModelImpl.of(model).languageDetector().orElseThrow().englishCheck();
+        var english = LanguageIdModelImpl.detectorOf(model.languageIdModel().orElseThrow())
+                .englishCheck();
         return new UnitReader(ModelImpl.of(model).segmentModel().orElseThrow().segmenter(), english, true, decodes)
                 .read(ParagraphSplitter.split("a", text), true);
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
@@ -43,17 +44,17 @@ final class HandSetPass {
 
     static Model model(float networkScore, Output... kinds) {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        Network real = NetworkRows.networkOf(builtIn).orElseThrow();
+        Network real = ModelImpl.of(builtIn).network().orElseThrow();
         SubwordVectors vectors = real.vectors();
         Layers layers = Layers.of(real.layers().input().inputs(), 8, 1);
         layers.output().bias()[Output.SPAM.ordinal()] = networkScore;
         for (Output kind : kinds) {
             layers.output().bias()[kind.ordinal()] = 1;
         }
-        Model constant = ModelImpl.of(new NetworkRows(builtIn, vectors)
-                        .model(
-                                new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE),
-                                FeatureRecipe.articles()))
+        Model constant = ModelImpl.of(NetworkEngine.of(
+                        new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE),
+                        FeatureRecipe.articles(),
+                        ModelImpl.of(builtIn).engine().newsParts()))
                 .withPolicy(new DecisionPolicy("spam", 0.2, 0.8))
                 .withSubjectThreshold(1e-9);
 
@@ -65,15 +66,14 @@ final class HandSetPass {
         weights[Content.NOTICE.ordinal()][row("cookie", vectors)] = 100;
         Regression soft = regression(Evidence.SOFT_NEWS);
         ContentWeights content = ContentWeights.of(new float[] {-6, -6, -6, 1}, weights);
-        return NetworkRows.withUnrelated(
-                constant,
-                new UnrelatedModel(
+        return ModelImpl.of(constant)
+                .withNetworkParts(parts -> parts.withUnrelated(new UnrelatedModel(
                         content,
                         new Regressions(soft, soft, regression(Evidence.NOTICE), Optional.of(soft)),
                         Optional.empty(),
                         List.of("fr"),
                         Optional.empty(),
-                        Optional.empty()));
+                        Optional.empty())));
     }
 
     static int row(String word, SubwordVectors vectors) {
@@ -100,10 +100,10 @@ final class HandSetPass {
 
     /** Adds a weight for one word to the pass. */
     static Model tuned(Model model, String word, float weight) {
-        SubwordVectors vectors = NetworkRows.networkOf(model).orElseThrow().vectors();
-        return NetworkRows.fineTuned(
-                model,
-                new UnrelatedTuning(new TreeMap<>(Map.of(row(word, vectors), weight)), new float[vectors.size()]));
+        SubwordVectors vectors = ModelImpl.of(model).network().orElseThrow().vectors();
+        return ModelImpl.of(model)
+                .withNetworkParts(parts -> parts.plus(new UnrelatedTuning(
+                        new TreeMap<>(Map.of(row(word, vectors), weight)), new float[vectors.size()])));
     }
 
     static ArticleCleaner cleaner(Model model) {

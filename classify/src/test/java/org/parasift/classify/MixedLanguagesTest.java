@@ -63,15 +63,16 @@ class MixedLanguagesTest {
     }
 
     private static Model withRules(Model model) {
-        Model paragraphs = ModelImpl.trees(
+        Model paragraphs = TreeParts.model(
                 model.recipe(),
                 model.labels(),
                 ModelImpl.of(model).link(),
                 ModelImpl.of(model).trees().orElseThrow(),
                 ModelImpl.of(model).knowledge());
-        return ModelImpl.of(TreeParts.withSecondStage(
-                        paragraphs, ModelImpl.of(model).secondTrees().orElseThrow()))
-                .withOtherLanguages(ModelImpl.of(model).otherLanguages().orElseThrow())
+        return TreeParts.withOtherLanguages(
+                        TreeParts.withSecondStage(
+                                paragraphs, TreeParts.stages(model).second().orElseThrow()),
+                        model)
                 .with(ModelImpl.of(model).calibration())
                 .withPolicy(model.policy());
     }

@@ -110,7 +110,7 @@ public final class Models {
                                 .tree(0, new Split(0, 0.5f, true, new Leaf(-2, 3), new Leaf(2, 1)))
                                 .build())
                 .build();
-        return ModelImpl.trees(
+        return TreeParts.model(
                 trees().recipe(),
                 List.of("on-topic", "spam"),
                 Link.EITHER,
@@ -132,7 +132,7 @@ public final class Models {
             three.tree(output, new Split(output, 0.5f, true, new Leaf(-2, 3), new Leaf(2, 1)));
         }
         three.tree(2, new Split(score, 0, true, new Leaf(-2, 3), new Leaf(6, 1)));
-        return ModelImpl.trees(
+        return TreeParts.model(
                 either().recipe(),
                 either().labels(),
                 Link.EITHER,
@@ -189,7 +189,7 @@ public final class Models {
                     column % 2,
                     new Split(column, 0.5f, true, new Leaf(random.nextFloat(), 3), new Leaf(random.nextFloat(), 1)));
         }
-        return ModelImpl.trees(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees.build(), knowledge);
+        return TreeParts.model(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees.build(), knowledge);
     }
 
     /** A linear model with a lexicon and a line memory. */

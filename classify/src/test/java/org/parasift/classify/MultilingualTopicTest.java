@@ -38,7 +38,7 @@ class MultilingualTopicTest {
             Те се договориха да се видят отново, но не казаха какво ще стане след това и как ще се отрази на плановете.
             """;
     private static final ModelImpl MODEL =
-            ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(topicModel());
+            ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(topicModel());
     private static final ParagraphClassifier CLASSIFIER = ParagraphClassifier.of(MODEL);
 
     private static TopicModel topicModel() {
@@ -116,7 +116,7 @@ class MultilingualTopicTest {
         VectorTable table = VectorTable.of(List.of("تحریم"), List.of(new float[] {1}));
         SubwordWeights subwords = SubwordWeights.of(table, new float[] {1}, new float[] {8});
         ParagraphClassifier classifier = ParagraphClassifier.of(
-                MODEL.withTopicModel(topicModel().withSubwords(subwords, "en", Map.of("fa", 0.0))));
+                MODEL.withNewsTopic(topicModel().withSubwords(subwords, "en", Map.of("fa", 0.0))));
 
         Topic usual = classifier.topic(article(persian)).orElseThrow();
         assertThat(usual.status()).isEqualTo(Topic.Status.ON_TOPIC);

@@ -186,11 +186,11 @@ class NetworkSafeguardsTest {
     @Test
     void fineTuningEmptiesAShortItemOnlyIfItIsTheCause() {
         FineTuning stricter = FineTuning.of(1.5, 8, new long[0], new double[0], true);
-        assertThat(cleaner(ModelImpl.of(ALL_STORY).fineTuned(stricter))
+        assertThat(cleaner(ModelImpl.of(ALL_STORY).fineTuned(stricter).orElseThrow())
                         .clean(HEADLINE)
                         .text())
                 .isBlank();
-        assertThat(cleaner(ModelImpl.of(ALL_ERRORS).fineTuned(stricter))
+        assertThat(cleaner(ModelImpl.of(ALL_ERRORS).fineTuned(stricter).orElseThrow())
                         .clean(HEADLINE)
                         .text())
                 .contains(HEADLINE);

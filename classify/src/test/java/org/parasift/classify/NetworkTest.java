@@ -16,14 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.model.FineTuning;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.network.Dense;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
+import org.parasift.classify.internal.parts.network.NetworkSwitches;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.network.Window;
-import org.parasift.classify.internal.pipeline.score.Generation;
-import org.parasift.classify.internal.pipeline.score.NetworkScorer;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.network.QuantizedRows;
 import org.parasift.features.internal.network.SubwordVectors;
@@ -70,15 +70,19 @@ class NetworkTest {
         Layers layers = Layers.of(Network.inputs(16, vectors), 8, 2);
         weights.accept(layers);
         QuantizedRows embeddings = QuantizedRows.of(100, 16, 4, row -> fill(new float[16], new Random(row)));
-        return new NetworkRows(ParagraphClassifier.builtIn().model(), vectors)
-                .model(new Network(vectors, embeddings, layers, offsets), FeatureRecipe.articles())
+        return ModelImpl.of(NetworkEngine.of(
+                        new Network(vectors, embeddings, layers, offsets),
+                        FeatureRecipe.articles(),
+                        ModelImpl.of(ParagraphClassifier.builtIn().model())
+                                .engine()
+                                .newsParts()))
                 .withPolicy(new DecisionPolicy("spam", 0.2, 0.8));
     }
 
     /** Returns the model as release 0.6.0 would have stored it. */
     static Model withoutSafeguards(Model model) {
-        return ModelImpl.of(model)
-                .with(new NetworkScorer(NetworkRows.networkOf(model).orElseThrow(), true, Generation.NETWORK_1));
+        NetworkEngine engine = (NetworkEngine) ModelImpl.of(model).engine();
+        return ModelImpl.of(model).with(engine.with(new NetworkSwitches(true, false, false)));
     }
 
     /** Returns a model that gives every unit the same spam score and kind. */
@@ -115,7 +119,8 @@ class NetworkTest {
                 IntStream.range(0, 700)
                         .mapToObj(i -> "Observers counted " + i + " trucks at the border.")
                         .toList());
-        Model tuned = RANDOM.fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], true));
+        Model tuned = RANDOM.fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], true))
+                .orElseThrow();
         for (Model model : List.of(RANDOM, tuned)) {
             List<Explanation> explanations = explain(model, article);
             for (Explanation why : explanations) {
@@ -246,10 +251,7 @@ class NetworkTest {
     void aNetworkUsesTheTreesForOtherLanguagesThatItsFileHas() {
         Model trees = StoredTrees.model();
         assertThat(RANDOM.trees()).isEmpty();
-        assertThat(explain(
-                        RANDOM.withOtherLanguages(
-                                ModelImpl.of(trees).otherLanguages().orElseThrow()),
-                        GERMAN))
+        assertThat(explain(TreeParts.withOtherLanguages(RANDOM, trees), GERMAN))
                 .map(Explanation::score)
                 .isEqualTo(
                         explain(trees, GERMAN).stream().map(Explanation::score).toList());

@@ -108,8 +108,8 @@ class OtherLanguagesTest {
     void aModelFileKeepsTheStageAndTheOmittedRules() {
         ModelImpl changed = ModelImpl.of(model).without(FixedRule.FOREIGN_PARAGRAPH);
         Model read = ModelSections.parse(ModelSections.bytes(changed));
-        assertThat(ModelImpl.of(read).omittedRules())
-                .isEqualTo(changed.omittedRules())
+        assertThat(ModelImpl.of(read).engine().common().omitted())
+                .isEqualTo(changed.engine().common().omitted())
                 .contains(FixedRule.FOREIGN_PARAGRAPH);
         assertThat(clean(read, PAGE).text())
                 .isEqualTo(clean(changed, PAGE).text())

@@ -12,6 +12,7 @@ import org.parasift.classify.internal.math.tree.RunSmoothing;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
@@ -94,12 +95,18 @@ class ParagraphClassifierTest {
     void anyTopicKeepsSmoothing() {
         RunSmoothing second = new RunSmoothing(1, 1.5);
         Model model = TreeParts.smoothed(Models.withTopicScore(), second);
-        assertThat(ModelImpl.of(model).anySubject().smoothing()).contains(second);
-        assertThat(ModelImpl.of(ModelSections.parse(ModelSections.bytes(model))).smoothing())
+        assertThat(ModelImpl.of(model).anySubject().engine().trees().flatMap(TreeStages::smoothing))
+                .contains(second);
+        assertThat(ModelImpl.of(ModelSections.parse(ModelSections.bytes(model)))
+                        .engine()
+                        .trees()
+                        .flatMap(TreeStages::smoothing))
                 .contains(second);
         assertThat(ModelImpl.of(TreeParts.smoothed(Models.withTopicScore(), new RunSmoothing(2, 1.5)))
                         .anySubject()
-                        .smoothing())
+                        .engine()
+                        .trees()
+                        .flatMap(TreeStages::smoothing))
                 .isEmpty();
     }
 

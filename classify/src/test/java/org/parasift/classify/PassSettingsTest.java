@@ -30,7 +30,8 @@ class PassSettingsTest {
     private static final String QUESTION = "Can the ceasefire hold once the observers have gone home?";
 
     private static Model with(PassSetting setting, double value) {
-        return ModelImpl.of(MODEL).withPassSettings(PassSettings.DEFAULT.with(setting, value));
+        return ModelImpl.of(MODEL)
+                .withNetworkParts(parts -> parts.withSettings(PassSettings.DEFAULT.with(setting, value)));
     }
 
     private static Explanation answer(Model model) {

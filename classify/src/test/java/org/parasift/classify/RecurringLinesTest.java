@@ -29,7 +29,8 @@ class RecurringLinesTest {
             keys[i] = i < sites.length ? LineMemory.lineKey(line, sites[i]) : line;
             ones[i] = 1;
         }
-        return ParagraphClassifier.of(NEWS.with(NEWS.knowledge().with(LineMemory.of(keys, articles, ones))));
+        return ParagraphClassifier.of(
+                TreeParts.withKnowledge(NEWS, NEWS.knowledge().with(LineMemory.of(keys, articles, ones))));
     }
 
     private static List<Double> remembered(ParagraphClassifier classifier, String site) {

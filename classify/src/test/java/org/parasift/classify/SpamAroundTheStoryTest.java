@@ -16,8 +16,8 @@ class SpamAroundTheStoryTest {
 
     private static final Model MODEL = ParagraphClassifier.builtIn().model();
     private static final ArticleCleaner CLEANER = ArticleCleaner.builtIn();
-    private static final ArticleCleaner WITHOUT_SETTINGS =
-            ArticleCleaner.of(ParagraphClassifier.of(ModelImpl.of(MODEL).withPassSettings(PassSettings.DEFAULT)));
+    private static final ArticleCleaner WITHOUT_SETTINGS = ArticleCleaner.of(ParagraphClassifier.of(
+            ModelImpl.of(MODEL).withNetworkParts(parts -> parts.withSettings(PassSettings.DEFAULT))));
 
     private static final String TARIFFS = """
         Cheese makers brace for new duties

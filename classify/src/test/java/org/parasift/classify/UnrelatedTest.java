@@ -150,7 +150,7 @@ class UnrelatedTest {
                         MODEL.anySubject(),
                         ModelImpl.of(MODEL).withSubjectThreshold(0),
                         ModelImpl.of(MODEL)
-                                .withTopicModel(ModelImpl.of(MODEL).topicModel().orElseThrow())))
+                                .withNewsTopic(ModelImpl.of(MODEL).topicModel().orElseThrow())))
                 .allSatisfy(model -> assertThat(alone(model, SPORT)).isNotEqualTo(Decision.DROP))
                 .allSatisfy(model -> assertThat(alone(model, NOTICE)).isEqualTo(Decision.DROP));
     }
@@ -224,11 +224,12 @@ class UnrelatedTest {
 
     @Test
     void fineTuningForAnotherVocabularyOrOutOfRangeIsRefused() {
-        int size = NetworkRows.networkOf(MODEL).orElseThrow().vectors().size();
+        int size = ModelImpl.of(MODEL).network().orElseThrow().vectors().size();
         assertThat(List.of(
                         new UnrelatedTuning(new TreeMap<>(Map.of(-1, 1f)), new float[size]),
                         new UnrelatedTuning(new TreeMap<>(), new float[size + 1])))
-                .allSatisfy(tuning -> assertThatThrownBy(() -> NetworkRows.fineTuned(MODEL, tuning))
+                .allSatisfy(tuning -> assertThatThrownBy(
+                                () -> ModelImpl.of(MODEL).withNetworkParts(parts -> parts.plus(tuning)))
                         .hasMessageContaining("same vocabulary"));
         assertThatThrownBy(() -> tuned(MODEL, "traffic", Float.NaN)).hasMessageContaining("weight NaN");
     }
@@ -247,8 +248,9 @@ class UnrelatedTest {
     @Test
     void weightsForAnotherVocabularyOrOutOfRangeAreRefused() {
         Model small = NetworkTest.constant(0, Output.PROMO, Network.Offsets.NONE);
-        assertThatThrownBy(() -> NetworkRows.withUnrelated(
-                        small, ModelImpl.of(MODEL).unrelated().orElseThrow()))
+        assertThatThrownBy(() -> ModelImpl.of(small)
+                        .withNetworkParts(parts -> parts.withUnrelated(
+                                ModelImpl.of(MODEL).unrelated().orElseThrow())))
                 .hasMessageContaining("same vocabulary");
         assertThatThrownBy(() -> regression(Evidence.FIRST).plus(Double.NaN)).hasMessageContaining("weight NaN");
     }

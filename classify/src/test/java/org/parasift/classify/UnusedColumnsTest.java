@@ -57,7 +57,7 @@ class UnusedColumnsTest {
     }
 
     private static List<float[]> rows(Model model, Optional<Trees> second) {
-        TreeScorer first = (TreeScorer) ModelImpl.of(model).scorer();
+        TreeScorer first = TreeParts.scorer(model);
         FeatureExtractor extractor = ModelImpl.of(model).pipeline().extractor();
         Page page = new Page();
         ContextScorer scorer =

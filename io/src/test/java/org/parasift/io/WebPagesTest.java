@@ -130,7 +130,7 @@ class WebPagesTest {
     void topicFilterAppliesOnlyToEnglishPages() {
         long[] keys = {1};
         TopicModel rejectsAll = TopicModel.of(-5, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.5);
-        Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(rejectsAll);
+        Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(rejectsAll);
         ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(Markup.BUILT_IN));
 
         CleanedArticle english = cleaner.clean(ArticleIO.fromHtml(full()));

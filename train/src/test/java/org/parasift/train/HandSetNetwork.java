@@ -1,8 +1,9 @@
 package org.parasift.train;
 
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
@@ -22,7 +23,7 @@ public final class HandSetNetwork {
     /** Returns a model without a topic filter, whose log-odds of spam are 3 for very short lines and -3 for all others. */
     public static Model droppingShortLines(FeatureRecipe recipe) {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        Network real = NetworkRows.networkOf(builtIn).orElseThrow();
+        Network real = ModelImpl.of(builtIn).network().orElseThrow();
         Layers layers = Layers.of(real.layers().input().inputs(), 2, 0);
         int length = EncodedUnit.BAGS * real.embeddings().columns() + Input.SHAPE_LENGTH.ordinal();
         // The difference of two ramps is a step: 1 for short lines, and 0 for others.
@@ -33,6 +34,8 @@ public final class HandSetNetwork {
         }
         layers.output().bias()[Output.SPAM.ordinal()] = -3;
         Network network = new Network(real.vectors(), real.embeddings(), layers, Network.Offsets.NONE);
-        return new NetworkRows(builtIn, real.vectors()).model(network, recipe).anySubject();
+        return ModelImpl.of(NetworkEngine.of(
+                        network, recipe, ModelImpl.of(builtIn).engine().newsParts()))
+                .anySubject();
     }
 }

@@ -15,7 +15,6 @@ import org.parasift.builder.generators.LabelledText;
 import org.parasift.builder.network.Sample.Source;
 import org.parasift.builder.segments.ScrapedPage;
 import org.parasift.builder.segments.Scraper;
-import org.parasift.classify.NetworkRows;
 import org.parasift.train.internal.settings.Settings;
 
 /** Chooses the layouts and weights of all training texts, and encodes them. The result does not depend on the threads. */

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import org.parasift.builder.examples.SyntheticParagraph;
 import org.parasift.builder.network.NetworkThresholds.Scored;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkEngine;
+import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.template.TemplateThresholds;
 import org.parasift.features.internal.network.SubwordVectors;
@@ -47,7 +49,7 @@ public final class NetworkTraining {
      *
      * @param parts supplies the language identifier and the line repair
      */
-    public static Model fit(NetworkData data, Model parts, Settings settings, Consumer<String> progress) {
+    public static Model fit(NetworkData data, NewsParts parts, Settings settings, Consumer<String> progress) {
         SubwordVectors vectors = vectors(data, settings);
         List<Sample> samples = samples(data, parts, vectors, settings, progress);
         List<Network> networks = Stream.of(samples, inFold(samples, 0, false, settings))
@@ -63,7 +65,8 @@ public final class NetworkTraining {
     }
 
     /** Trains one model without each {@linkplain #foldOf fold}. They share the calibration and the thresholds. */
-    public static List<Model> fitFolds(NetworkData data, Model parts, Settings settings, Consumer<String> progress) {
+    public static List<Model> fitFolds(
+            NetworkData data, NewsParts parts, Settings settings, Consumer<String> progress) {
         SubwordVectors vectors = vectors(data, settings);
         List<Sample> samples = samples(data, parts, vectors, settings, progress);
         List<Network> networks = IntStream.range(0, settings.integer("network.folds"))
@@ -98,7 +101,7 @@ public final class NetworkTraining {
     }
 
     private static List<Sample> samples(
-            NetworkData data, Model parts, SubwordVectors vectors, Settings settings, Consumer<String> progress) {
+            NetworkData data, NewsParts parts, SubwordVectors vectors, Settings settings, Consumer<String> progress) {
         Supplier<NetworkRows> extractors = () -> new NetworkRows(parts, vectors);
         List<Sample> samples = NetworkSamples.of(data, extractors, settings);
         long units = samples.stream().mapToLong(sample -> sample.units().size()).sum();
@@ -106,9 +109,8 @@ public final class NetworkTraining {
         return samples;
     }
 
-    static Model model(Network network, NetworkThresholds thresholds, Model parts) {
-        return new NetworkRows(parts, network.vectors())
-                .model(thresholds.calibrated(network), FINE_TUNING)
+    static Model model(Network network, NetworkThresholds thresholds, NewsParts parts) {
+        return ModelImpl.of(NetworkEngine.of(thresholds.calibrated(network), FINE_TUNING, parts))
                 .withPolicy(thresholds.policy())
                 .withManifest(
                         Map.of(TemplateThresholds.KEY, thresholds.templates().toString()));

@@ -17,7 +17,6 @@ import org.parasift.builder.segments.LabelledLines;
 import org.parasift.builder.segments.LabelledLines.Label;
 import org.parasift.builder.segments.Scrape;
 import org.parasift.builder.segments.Scraper;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.parts.network.UnitRow;
 import org.parasift.features.internal.network.Input;

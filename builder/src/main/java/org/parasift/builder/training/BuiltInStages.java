@@ -3,12 +3,14 @@ package org.parasift.builder.training;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.parasift.builder.cache.Stage;
 import org.parasift.builder.cache.StageCache;
 import org.parasift.builder.cache.StageCodecs;
+import org.parasift.builder.cache.StageParts;
 import org.parasift.builder.data.LabelFiles;
 import org.parasift.builder.data.TrainingFiles;
 import org.parasift.builder.language.LanguageIdData;
@@ -21,7 +23,9 @@ import org.parasift.builder.topic.TopicData;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.classify.internal.model.SegmentModel;
+import org.parasift.classify.internal.model.TopicFilter;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.settings.Settings;
 
@@ -48,8 +52,8 @@ final class BuiltInStages {
     /** Trains the model. The short stages come first, so that a fault in their data shows early. */
     Model run() throws IOException {
         warnAboutUnusedSettings();
-        Model topic = topic();
-        Model identifier = identifier();
+        StageParts topic = topic();
+        StageParts identifier = identifier();
         Model network = network(identifier).model();
         reportScores(network);
         Model model = new UnrelatedStage(files, labels, settings, cache).addTo(withTopic(network, topic));
@@ -62,7 +66,7 @@ final class BuiltInStages {
 
     /** Returns a function from a site to the model of the fold that holds it out, without the pass for unrelated paragraphs. */
     Function<String, Model> heldOutModels() throws IOException {
-        Model topic = topic();
+        StageParts topic = topic();
         return network(identifier()).heldOutModels(model -> withTopic(model, topic));
     }
 
@@ -76,60 +80,59 @@ final class BuiltInStages {
         }
     }
 
-    private static Model withTopic(Model model, Model topic) {
-        return ModelImpl.of(model)
-                .withTopicModel(ModelImpl.of(topic).topicModel().orElseThrow());
+    private static Model withTopic(Model model, StageParts topic) {
+        return ModelImpl.of(model).withNewsTopic(topic.parts().topicModel().orElseThrow());
     }
 
-    private Model topic() throws IOException {
-        return Stage.TOPIC_MODEL.run(cache, settings, files.hashes(), StageCodecs.MODEL, this::topicModel);
+    private StageParts topic() throws IOException {
+        return Stage.TOPIC_MODEL.run(cache, settings, files.hashes(), StageCodecs.PARTS, this::topicModel);
     }
 
-    private Model identifier() throws IOException {
+    private StageParts identifier() throws IOException {
         return Stage.LANGUAGE_IDENTIFIER.run(
-                cache, settings, files.hashes(), StageCodecs.MODEL, this::languageIdentifier);
+                cache, settings, files.hashes(), StageCodecs.PARTS, this::languageIdentifier);
     }
 
-    /** Returns an otherwise empty model with the topic model and its manifest entries. */
-    private Model topicModel(Settings own) throws IOException {
+    /** Returns the topic model and its manifest entries. */
+    private StageParts topicModel(Settings own) throws IOException {
         TopicData topics = TopicData.training(files.dataFolder(), files.labelFolder(), own);
         files.requireUnchanged();
-        return ModelImpl.of(StageCodecs.EMPTY)
-                .withTopicModel(GeopoliticsTraining.fit(topics.articles(), own))
-                .withManifest(GeopoliticsTraining.manifest(topics));
+        TopicFilter filter = new TopicFilter(GeopoliticsTraining.fit(topics.articles(), own), true);
+        return new StageParts(NewsParts.NONE.withTopic(filter), GeopoliticsTraining.manifest(topics));
     }
 
-    /** Returns an otherwise empty model with the language identifier and its manifest entries. */
-    private Model languageIdentifier(Settings own) throws IOException {
+    /** Returns the language identifier and its manifest entries. */
+    private StageParts languageIdentifier(Settings own) throws IOException {
         LanguageIdData samples = LanguageIdData.read(files.dataFolder(), files.labelFolder(), own);
         files.requireUnchanged();
-        return ModelImpl.of(StageCodecs.EMPTY)
-                .withLanguageIdModel(LanguageIdTraining.fit(samples, own))
-                .withManifest(samples.manifest());
+        return new StageParts(NewsParts.NONE.withLanguageId(LanguageIdTraining.fit(samples, own)), samples.manifest());
     }
 
-    private NetworkStage network(Model identifier) throws IOException {
-        Model parts = ModelImpl.of(identifier).withSegmentModel(segmenter(identifier));
+    private NetworkStage network(StageParts identifier) throws IOException {
+        NewsParts parts = identifier.parts().withSegments(segmenter(identifier));
         return new NetworkStage(files, labels, settings, cache, parts, progress);
     }
 
     /** Returns the built-in model's segmenter, or on request a new one that learns from that model's predictions. */
-    private SegmentModel segmenter(Model identifier) throws IOException {
+    private SegmentModel segmenter(StageParts identifier) throws IOException {
         Model builtIn = ParagraphClassifier.builtIn().model();
         if (!settings.flag("segments.retrain")) {
             return ModelImpl.of(builtIn).segmentModel().orElseThrow();
         }
         Map<String, String> key = new TreeMap<>(files.hashes());
-        key.put("language identifier", StageCodecs.hash(identifier));
+        key.put("language identifier", StageCodecs.hash(identifier.parts()));
         key.put("built-in model", StageCodecs.hash(builtIn));
-        Model trained = Stage.SEGMENTS.run(cache, settings, key, StageCodecs.MODEL, own -> {
+        StageParts trained = Stage.SEGMENTS.run(cache, settings, key, StageCodecs.PARTS, own -> {
             SegmentData texts = SegmentDataReader.read(
-                    files.dataFolder(), labels, identifier.languageIdModel().orElseThrow(), own);
+                    files.dataFolder(),
+                    labels,
+                    identifier.parts().languageIdModel().orElseThrow(),
+                    own);
             files.requireUnchanged();
-            return ModelImpl.of(StageCodecs.EMPTY)
-                    .withSegmentModel(new SegmenterTraining(texts, builtIn.anySubject(), own).fit());
+            SegmentModel segments = new SegmenterTraining(texts, builtIn.anySubject(), own).fit();
+            return new StageParts(NewsParts.NONE.withSegments(segments), Map.of());
         });
-        return ModelImpl.of(trained).segmentModel().orElseThrow();
+        return Objects.requireNonNull(trained.parts().segments());
     }
 
     private void reportScores(Model model) {

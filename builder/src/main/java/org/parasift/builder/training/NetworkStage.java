@@ -18,6 +18,7 @@ import org.parasift.builder.examples.NewsExamples;
 import org.parasift.builder.network.NetworkData;
 import org.parasift.builder.network.NetworkTraining;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.train.internal.settings.Settings;
 
 /** Runs {@link Stage#NETWORK}. */
@@ -28,8 +29,8 @@ final class NetworkStage {
     private final StageCache cache;
     private final Consumer<String> progress;
 
-    /** An otherwise empty model with the language identifier and the segmenter. */
-    private final Model parts;
+    /** The language identifier and the segmenter. */
+    private final NewsParts parts;
 
     private record Texts(NetworkData data, Map<String, String> manifest) {}
 
@@ -38,7 +39,7 @@ final class NetworkStage {
             LabelFiles labels,
             Settings settings,
             StageCache cache,
-            Model parts,
+            NewsParts parts,
             Consumer<String> progress) {
         this.files = files;
         this.labels = labels;

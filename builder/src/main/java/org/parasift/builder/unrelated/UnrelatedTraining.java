@@ -14,10 +14,10 @@ import org.parasift.builder.unrelated.Text.Kind;
 import org.parasift.builder.unrelated.Text.Line;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.PassSetting;
 import org.parasift.classify.internal.parts.settings.PassSettings;
 import org.parasift.classify.internal.parts.unrelated.ContentWeights;
@@ -63,7 +63,7 @@ public final class UnrelatedTraining {
 
     private UnrelatedTraining(Model model, Settings settings) {
         this.classifier = ParagraphClassifier.of(model).anyTopic();
-        this.vectors = NetworkRows.networkOf(model).orElseThrow().vectors();
+        this.vectors = ModelImpl.of(model).network().orElseThrow().vectors();
         this.words = new ParagraphWords(vectors);
         this.settings = settings;
         this.random = new SplittableRandom(settings.seed());
@@ -71,11 +71,13 @@ public final class UnrelatedTraining {
 
     /** Adds the pass, and the settings of all passes, to a model with a network and a topic model, and leaves both as they are. */
     public static Model addTo(Model base, UnrelatedData data, Settings settings) {
-        Model model = NetworkRows.withPassSettings(base, passSettings(settings));
+        Model model = ModelImpl.of(base).withNetworkParts(parts -> parts.withSettings(passSettings(settings)));
         Map<String, String> manifest = new TreeMap<>(model.manifest());
         data.hashes().forEach((file, hash) -> manifest.put("unrelated.sha256." + file, hash));
         UnrelatedModel unrelated = new UnrelatedTraining(model, settings).fit(data, manifest);
-        return NetworkRows.withUnrelated(model, unrelated).withManifest(manifest);
+        return ModelImpl.of(model)
+                .withNetworkParts(parts -> parts.withUnrelated(unrelated))
+                .withManifest(manifest);
     }
 
     private static PassSettings passSettings(Settings settings) {

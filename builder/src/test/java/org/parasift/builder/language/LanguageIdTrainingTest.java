@@ -95,7 +95,10 @@ class LanguageIdTrainingTest {
     void aModelFileKeepsTheIdentifier() throws IOException {
         LanguageIdModel identifier = train();
         Path file = folder.resolve("model.psm");
-        ModelFile.write(ModelImpl.of(ParagraphClassifier.builtIn().model()).withLanguageIdModel(identifier), file);
+        ModelFile.write(
+                ModelImpl.of(ParagraphClassifier.builtIn().model())
+                        .withNewsParts(parts -> parts.withLanguageId(identifier)),
+                file);
         Model read = ModelFile.read(file);
         assertThat(bytes(read.languageIdModel().orElseThrow())).isEqualTo(bytes(identifier));
         assertThat(ParagraphClassifier.of(read).identifyLanguage(sentence(SERBIAN)))

@@ -14,8 +14,8 @@ import org.parasift.builder.generators.LabelledText;
 import org.parasift.builder.segments.Scraper;
 import org.parasift.builder.settings.BuiltInSettings;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.network.ForwardPass;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
@@ -27,9 +27,10 @@ class NoticeScoreTest {
     private static final Settings SETTINGS = BuiltInSettings.defaults().with("network.table-size", 4096);
     private static final Model PARTS = ParagraphClassifier.builtIn().model();
     private static final SubwordVectors VECTORS =
-            NetworkRows.networkOf(PARTS).orElseThrow().vectors();
+            ModelImpl.of(PARTS).network().orElseThrow().vectors();
 
-    private final SampleEncoder encoder = new SampleEncoder(new NetworkRows(PARTS, VECTORS), 1);
+    private final SampleEncoder encoder =
+            new SampleEncoder(new NetworkRows(ModelImpl.of(PARTS).engine().newsParts(), VECTORS), 1);
     private final NoticeScore score =
             NoticeScore.fit(Phrases.list("countries").stream().map(this::sample).toList(), SETTINGS);
     private final List<Sample.Unit> unseen = sample("Ruritania").units();

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.Model;
-import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.io.internal.numerals.NumberFormats;
@@ -148,7 +147,7 @@ public final class TrainingText {
     public static String nextCommand(Outcome.SingleLabel result, Path file, List<String> options) {
         String first = nextCommand(commandFor(result), file, options);
         boolean alsoCleans =
-                result.corpus().plain() && ModelImpl.of(result.model()).link() == Link.EITHER;
+                result.corpus().plain() && ModelImpl.of(result.model()).isNews();
         return alsoCleans ? first + nextCommand("clean", file) : first;
     }
 
@@ -176,7 +175,7 @@ public final class TrainingText {
         return ModelImpl.of(model)
                 .trees()
                 .map(trees -> NumberFormats.count(trees.size(), "tree") + tuned)
-                .orElse(ModelImpl.of(model).canBeFineTuned() ? "a network" + tuned : features);
+                .orElse(ModelImpl.of(model).network().isPresent() ? "a network" + tuned : features);
     }
 
     /** Lists the compared settings and marks the chosen ones. */

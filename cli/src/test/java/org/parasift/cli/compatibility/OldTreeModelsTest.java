@@ -60,8 +60,9 @@ class OldTreeModelsTest {
         List<ThrowingCallable> calls = List.of(
                 () -> training.startFrom(model),
                 () -> new FineTuner(model, 1),
-                () -> new SiteAdapter(model, List.of()),
-                () -> ModelImpl.of(model).fineTuned(FineTuning.of(1, 0.5, new long[0], new double[0], false)));
+                () -> new SiteAdapter(model, List.of()));
+        assertThat(ModelImpl.of(model).fineTuned(FineTuning.of(1, 0.5, new long[0], new double[0], false)))
+                .isEmpty();
         assertThat(calls)
                 .allSatisfy(call -> assertThatIllegalArgumentException()
                         .isThrownBy(call)

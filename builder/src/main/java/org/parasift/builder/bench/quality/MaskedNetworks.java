@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.parasift.builder.network.NetworkRows;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
+import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.parts.network.Dense;
 import org.parasift.classify.internal.parts.network.Layers;
 import org.parasift.classify.internal.parts.network.Network;
@@ -30,8 +32,8 @@ final class MaskedNetworks {
     /** Takes a model with a network, and the articles over which each input is averaged. */
     MaskedNetworks(Model model, List<Article> articles) {
         this.model = model;
-        this.network = NetworkRows.networkOf(model).orElseThrow();
-        this.rows = new NetworkRows(model, network.vectors());
+        this.network = ModelImpl.of(model).network().orElseThrow();
+        this.rows = new NetworkRows(ModelImpl.of(model).engine().newsParts(), network.vectors());
         this.means = means(
                 network,
                 articles.stream()
@@ -106,6 +108,8 @@ final class MaskedNetworks {
 
     private Model with(Layers layers) {
         Network changed = new Network(network.vectors(), network.embeddings(), layers, network.offsets());
-        return rows.model(changed, model.recipe()).withPolicy(model.policy());
+        return ModelImpl.of(NetworkEngine.of(
+                        changed, model.recipe(), ModelImpl.of(model).engine().newsParts()))
+                .withPolicy(model.policy());
     }
 }

@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.text.Article;
 
 @Tag("slow")
@@ -31,7 +31,8 @@ class MaskedNetworksTest {
 
     @Test
     void everyInputIsInOneGroup() {
-        int inputs = NetworkRows.networkOf(model).orElseThrow().layers().input().inputs();
+        int inputs =
+                ModelImpl.of(model).network().orElseThrow().layers().input().inputs();
         assertThat(all).isEqualTo(IntStream.range(0, inputs).boxed().toList());
     }
 

@@ -112,7 +112,7 @@ class TopicRunTest {
         List<TopicArticle> articles =
                 Collections.nCopies(20, distinct).stream().flatMap(List::stream).toList();
         return ModelImpl.of(ParagraphClassifier.builtIn().model())
-                .withTopicModel(GeopoliticsTraining.fit(articles, BuiltInSettings.defaults()));
+                .withNewsTopic(GeopoliticsTraining.fit(articles, BuiltInSettings.defaults()));
     }
 
     private static String json(String topic, String text) {

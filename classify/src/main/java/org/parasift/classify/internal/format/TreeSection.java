@@ -5,11 +5,20 @@ import java.util.List;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.TreeNodes;
+import org.parasift.classify.internal.math.weights.Link;
 
-/** Reads and writes the {@code TREE} section of a model file, after its link function. */
+/** Reads and writes the {@code TREE} section of a model file, and other trees in its layout. */
 @SuppressWarnings("exports") // only this module uses the class; other jars need the package for ModelContainer
 public final class TreeSection {
     private TreeSection() {}
+
+    /** Writes the whole section of a text model. */
+    public static void writeLinked(Link link, Ensemble trees, ModelWriter out) throws IOException {
+        out.section("TREE", to -> {
+            to.writeByte(link.ordinal());
+            write(trees.nodes(), to);
+        });
+    }
 
     public static void write(TreeNodes trees, ModelWriter to) throws IOException {
         to.writeTexts(trees.columns());

@@ -8,11 +8,13 @@ import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.SegmentFinder;
 
 /** Lists the passes of a network whose file also has trees for other languages. */
-public record OtherLanguageTreePasses(PassFactory network) implements PassFactory {
+record OtherLanguageTreePasses(PassFactory network) implements PassFactory {
     @Override
     public Passes passes(CompiledModel model, TextModelScorer scorer) {
-        return network.passes(model, scorer)
-                .scoringOtherLanguagesWith(new ScoringPass(scorer, model.languageNeutral(), model.language()));
+        Passes passes = network.passes(model, scorer);
+        return model.languageNeutral().isEmpty()
+                ? passes
+                : passes.scoringOtherLanguagesWith(new ScoringPass(scorer, model.languageNeutral(), model.language()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.parts.segmenter.LearnedJoiner;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
@@ -19,7 +20,6 @@ import org.parasift.classify.internal.pipeline.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pipeline.pass.LineResultPass;
 import org.parasift.classify.internal.pipeline.pass.RepeatPass;
 import org.parasift.classify.internal.pipeline.pass.UnitLayoutPass;
-import org.parasift.classify.internal.pipeline.score.Generation;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.Pass;
@@ -34,7 +34,7 @@ public record TreePasses(Generation generation) implements PassFactory {
 
     @Override
     public Passes passes(CompiledModel model, TextModelScorer scorer) {
-        Optional<Segmenter> segmenter = model.segmenter().filter(TreeModels::dividesFirst);
+        Optional<Segmenter> segmenter = model.segmenter().filter(TreePasses::dividesFirst);
         DecisionPass decision = new DecisionPass(
                 model.policy(), model.topicPolicy(), generation.hasLayout() && model.uses(FixedRule.SINGLE_LINE));
         Passes passes = new Passes(
@@ -53,7 +53,7 @@ public record TreePasses(Generation generation) implements PassFactory {
     @Override
     public Optional<SegmentFinder> segmentFinder(CompiledModel model, TextModelScorer scorer) {
         return model.segmenter()
-                .map(segmenter -> TreeModels.dividesFirst(segmenter)
+                .map(segmenter -> dividesFirst(segmenter)
                         ? new UnitSegments(new UnitReader(segmenter, model.englishCheck(), false))
                         : new SegmentAnalyzer(
                                 segmenter,
@@ -63,8 +63,13 @@ public record TreePasses(Generation generation) implements PassFactory {
                                 () -> new Analyzer(this, model)));
     }
 
+    /** Returns whether lines are divided before they are scored. The models of format version 5 divide them afterwards. */
+    static boolean dividesFirst(Segmenter segmenter) {
+        return segmenter.segmentTrees().columns().equals(PieceColumns.NAMES);
+    }
+
     private Pass layout(CompiledModel model, PreparedText text) {
-        if (model.segmenter().filter(TreeModels::dividesFirst).isPresent()) {
+        if (model.segmenter().filter(TreePasses::dividesFirst).isPresent()) {
             return new UnitLayoutPass(
                     text, new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), false));
         }

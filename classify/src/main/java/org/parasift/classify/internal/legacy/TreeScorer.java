@@ -1,11 +1,20 @@
 package org.parasift.classify.internal.legacy;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.TreeSection;
+import org.parasift.classify.internal.legacy.columns.LayoutColumns;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.RunSmoothing;
+import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.TreeStages;
+import org.parasift.classify.internal.parts.settings.FixedRule;
+import org.parasift.classify.internal.pipeline.score.BoostedScorer;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
@@ -45,20 +54,7 @@ public record TreeScorer(
 
     @Override
     public void requireColumns(List<String> recipe) {
-        List<String> own = trees.columns();
-        int first = 0;
-        while (first < own.size() && first < recipe.size() && own.get(first).equals(recipe.get(first))) {
-            first++;
-        }
-        if (first < Math.max(own.size(), recipe.size())) {
-            throw new IllegalArgumentException("column " + (first + 1) + " is " + named(own, first)
-                    + " for the trees, but here the recipe gives " + named(recipe, first)
-                    + " (if an earlier version made the model, train, adapt or tune it again)");
-        }
-    }
-
-    private static String named(List<String> columns, int i) {
-        return i < columns.size() ? "'" + columns.get(i) + "'" : "missing";
+        new BoostedScorer(trees).requireColumns(recipe);
     }
 
     @Override
@@ -71,8 +67,36 @@ public record TreeScorer(
         return link == Link.EITHER || outputs() == 1;
     }
 
-    @Override
-    public Scorer withoutTopicOutput() {
+    /** Returns the oldest format version that has these stages. */
+    int formatVersion() {
+        return second.map(own -> own.columns().containsAll(LayoutColumns.NAMES) ? 3 : 2)
+                .orElse(1);
+    }
+
+    void write(Link link, ModelWriter out) throws IOException {
+        TreeSection.writeLinked(link, trees, out);
+        out.optional("RUNS", smoothing, (runs, to) -> {
+            to.writeInt(runs.output());
+            to.writeDouble(runs.step());
+        });
+        out.optional("CTXT", second.map(Ensemble::nodes), TreeSection::write);
+    }
+
+    TreeStages stages() {
+        return new TreeStages(new Trees(trees), smoothing, second.map(Trees::new));
+    }
+
+    /** Applies the hand-set rules that the trees were calibrated with, except for those that are switched off. */
+    TreeScorer withRules(Set<FixedRule> omitted) {
+        return new TreeScorer(
+                trees,
+                omitted.contains(FixedRule.RUN_SMOOTHING) ? Optional.empty() : smoothing,
+                second,
+                StrictStorySentences.areRequiredBy(this) ? new StrictStorySentences() : StorySentenceRule.STANDARD);
+    }
+
+    /** Removes the score for the topic, which only the trees of format versions 1 and 2 have. */
+    TreeScorer withoutTopicOutput() {
         if (outputs() <= UnitScorer.TOPIC) {
             return this;
         }

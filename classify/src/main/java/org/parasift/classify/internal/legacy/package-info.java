@@ -2,7 +2,7 @@
  * Predicts with tree models, as the built-in models of releases up to 0.5.0 do. A network needs nothing from this package or
  * its subpackages. Internal: may change in any release.
  *
- * <p>Start with {@code TreePasses}, which lists the passes of the generation that {@code TreeModels} infers. {@code ScoringPass}
+ * <p>Start with {@code OldTrees}, which creates the engines. {@code TreePasses} lists the passes of each {@code Generation}. {@code ScoringPass}
  * scores English text with a {@code TreeScorer}, whose two stages {@code ContextScorer} runs, and other text with a
  * {@code LanguageNeutralScorer}. {@code PiecePass} corrects the scores of the segments of a line, here called pieces.
  * {@code StorySentencePass}, {@code LongParagraphPass} and {@code EnglishParagraphPass} revise the predictions. Older models
@@ -13,8 +13,7 @@
  *       topic from an output of the paragraph trees. In version 2, {@code LineFormWeights} adjusts the scores.
  *   <li>Format version 5: whole lines are classified first. {@code SegmentAnalyzer} then divides those that are kept,
  *       with {@code LineDivider} and {@code PieceDecisions}, and classifies their pieces as a second article.
- *   <li>Releases up to 0.3.0: {@code StrictStorySentences} serves a second stage without {@code VoiceColumns},
- *       {@code RecurringLines} an adapted model, and {@code LegacyMarkup} a topic model.
+ *   <li>Releases up to 0.3.0: {@code StrictStorySentences} serves a second stage without {@code VoiceColumns}.
  * </ul>
  *
  * <p>The design has these reasons:
@@ -32,7 +31,7 @@
  *       article; otherwise the trees would trust them too much.
  * </ul>
  *
- * <p>Stored models depend on their exact behaviour, so do not change it. No other internal package uses this one.
+ * <p>Stored models depend on their exact behaviour, so do not change it. Only the file reader, {@code ModelSections}, uses this package.
  */
 @NullMarked
 package org.parasift.classify.internal.legacy;

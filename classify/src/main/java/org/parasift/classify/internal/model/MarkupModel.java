@@ -20,7 +20,6 @@ import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
-import org.parasift.classify.internal.legacy.LegacyMarkup;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.parts.markup.BlockModel;
@@ -62,7 +61,7 @@ public final class MarkupModel {
             return builtIn();
         }
         if (legacy == null) {
-            legacy = readSections(LegacyMarkup.open());
+            legacy = BuiltIn.read("markup-0.3.0.psm", MarkupModel::read);
         }
         return legacy;
     }
@@ -118,7 +117,7 @@ public final class MarkupModel {
             Optional<WordingScore> wording =
                     file.optional("WORD", from -> new WordingScore(WeightSections.readWeights(from, Optional.empty())));
             SortedMap<String, String> manifest = file.required("MANI", ModelContainer::readManifest);
-            return validated(new BlockModel(first, second, file.omitted(), wording), manifest);
+            return validated(new BlockModel(first, second, FixedRule.readOmitted(file), wording), manifest);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
@@ -149,7 +148,7 @@ public final class MarkupModel {
                 "WORD",
                 blocks.wording(),
                 (score, to) -> WeightSections.writeWeights(score.weights(), Optional.empty(), false, to));
-        ModelContainer.writeOmitted(omittedRules(), file);
+        FixedRule.writeOmitted(omittedRules(), file);
         file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
     }
 

@@ -7,55 +7,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import org.parasift.classify.ArticleCleaner;
+import java.util.function.UnaryOperator;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelFile;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.format.SelfCheck;
-import org.parasift.classify.internal.legacy.TreeScorer;
-import org.parasift.classify.internal.math.tree.RunSmoothing;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
-import org.parasift.classify.internal.parts.language.LearnedDetector;
+import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.settings.LabelNames;
-import org.parasift.classify.internal.parts.settings.PassSettings;
-import org.parasift.classify.internal.parts.template.PageTuning;
+import org.parasift.classify.internal.parts.template.TemplateIndex;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.pipeline.score.LinearScorer;
-import org.parasift.classify.internal.pipeline.score.NetworkScorer;
-import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 
-/** Implements {@link Model}, and gives Parasift's other modules its parts. Immutable and thread-safe. */
+/**
+ * Implements {@link Model}, and gives Parasift's other modules its parts. The {@link Engine} holds all that depends on the
+ * kind of model; this class adds the site templates and the {@link ModelMetadata}. Immutable and thread-safe.
+ *
+ * <p>A change that gives other probabilities drops the self-checks. Only the methods with {@code News} or {@code Network}
+ * in their names require a kind of model.
+ */
 public final class ModelImpl extends Model {
-    private final ModelParts parts;
+    private static final int NAMED_LABELS = 10;
+
+    private final Engine engine;
+    private final SiteTemplates templates;
+    private final TemplateIndex index;
     private final ModelMetadata metadata;
     private final Pipeline pipeline;
 
-    ModelImpl(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
-        this(ModelParts.of(recipe, labels, link, scorer, knowledge), ModelMetadata.NONE);
-    }
-
-    public ModelImpl(ModelParts parts, ModelMetadata metadata) {
-        this.parts = parts;
+    private ModelImpl(Engine engine, SiteTemplates templates, TemplateIndex index, ModelMetadata metadata) {
+        this.engine = engine;
+        this.templates = templates;
+        this.index = index;
         this.metadata = metadata;
-        this.pipeline = new Pipeline(parts, metadata);
+        this.pipeline = new Pipeline(engine, metadata, index);
     }
 
     /** Returns the implementation of a model. */
@@ -66,36 +63,22 @@ public final class ModelImpl extends Model {
         throw new IllegalArgumentException("only Parasift may extend Model, not " + model.getClass());
     }
 
-    /**
-     * Creates a linear model. Its probabilities are {@code link} applied to {@code bias + sum of value * weight}. Weights are
-     * stored in single precision.
-     *
-     * @param recipe the features to extract
-     * @param labels at least two labels, sorted
-     * @param link how scores become probabilities
-     * @param bias one intercept per label
-     * @param keys distinct feature keys, in any order
-     * @param weights for each feature, one weight per label
-     * @return the model
-     * @throws IllegalArgumentException if the sizes do not match, a key is repeated or a weight is not finite
-     */
+    /** Creates a model without calibration, templates and manifest. */
+    public static ModelImpl of(Engine engine) {
+        return of(engine, SiteTemplates.NONE, ModelMetadata.NONE);
+    }
+
+    public static ModelImpl of(Engine engine, SiteTemplates templates, ModelMetadata metadata) {
+        return new ModelImpl(engine, templates, new TemplateIndex(templates.list()), metadata);
+    }
+
+    /** Creates a linear model whose features use no learned tables. */
     public static ModelImpl linear(
             FeatureRecipe recipe, List<String> labels, Link link, double[] bias, long[] keys, double[] weights) {
         return linear(recipe, labels, link, bias, keys, weights, Knowledge.NONE);
     }
 
-    /**
-     * Creates a linear model whose features use learned tables.
-     *
-     * @param recipe the features to extract
-     * @param labels at least two labels, sorted
-     * @param link how scores become probabilities
-     * @param bias one intercept per label
-     * @param keys distinct feature keys, in any order
-     * @param weights for each feature, one weight per label
-     * @param knowledge the tables that the recipe requires
-     * @return the model
-     */
+    /** Creates a linear model from an array of weights; see {@link LinearEngine#of}. */
     public static ModelImpl linear(
             FeatureRecipe recipe,
             List<String> labels,
@@ -109,201 +92,142 @@ public final class ModelImpl extends Model {
             throw new IllegalArgumentException(bias.length + " biases and " + weights.length + " weights for "
                     + keys.length + " features of " + count + " labels");
         }
-        LinearWeights sorted =
-                count == 2 ? WeightChanges.ofTwo(link, bias, keys, weights) : LinearWeights.sorted(bias, keys, weights);
-        return new ModelImpl(recipe, labels, link, new LinearScorer(sorted), knowledge);
+        return of(LinearEngine.of(new CommonParts(recipe, labels, link, knowledge), bias, keys, i -> weights[i]));
     }
 
-    /**
-     * Creates a model of boosted trees over the recipe's dense features.
-     *
-     * @param recipe the features to extract
-     * @param labels at least two labels, sorted
-     * @param link how scores become probabilities
-     * @param trees one output per label; for two labels, alternatively one output (the log-odds of the second label), or with
-     *     {@link Link#EITHER} several such outputs
-     * @param knowledge the learned tables that the recipe requires
-     * @return the model
-     */
-    public static ModelImpl trees(
-            FeatureRecipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
-        Trees own = labels.size() == 2 && trees.outputs() == 2 && link == Link.SOFTMAX ? trees.difference() : trees;
-        return new ModelImpl(
-                recipe, labels, link, new TreeScorer(own.ensemble(), Optional.empty(), Optional.empty()), knowledge);
+    public Engine engine() {
+        return engine;
     }
+
+    public ModelMetadata metadata() {
+        return metadata;
+    }
+
+    public Pipeline pipeline() {
+        return pipeline;
+    }
+
+    @Override
+    public String toString() {
+        List<String> labels = labels();
+        String more = labels.size() > NAMED_LABELS ? " and " + (labels.size() - NAMED_LABELS) + " more" : "";
+        return "Model[" + engine.description() + (fineTuning().isPresent() ? ", fine-tuned" : "")
+                + "; labels: " + String.join(", ", labels.subList(0, Math.min(NAMED_LABELS, labels.size()))) + more
+                + (dropLabels().isEmpty() ? "" : "; drops: " + String.join(", ", dropLabels()))
+                + (judgesSubject()
+                        ? "; topic: " + topicModel().map(TopicModel::name).orElse("geopolitics")
+                        : "")
+                + (templates.isEmpty()
+                        ? ""
+                        : "; site templates: " + templates.list().size()) + "]";
+    }
+
+    // Features and weights
 
     @Override
     public FeatureRecipe recipe() {
-        return parts.recipe();
+        return engine.common().recipe();
     }
+
+    public Link link() {
+        return engine.common().link();
+    }
+
+    /** Returns the learned tables that the features use; the built-in model has none. */
+    public Knowledge knowledge() {
+        return engine.common().knowledge();
+    }
+
+    public Optional<Trees> trees() {
+        return engine.trees().map(TreeStages::first);
+    }
+
+    /** Returns the number of weighted features of a linear model or of the fine-tuning stage; otherwise 0. */
+    public int size() {
+        return engine.featureWeights().map(LinearWeights::rows).orElse(0);
+    }
+
+    /** Returns the key of the feature in a row below {@link #size}. */
+    public long key(int row) {
+        return weightsWith(row).key(row);
+    }
+
+    /** Returns a feature's weight for a label. With two labels, the two weights differ only in sign. */
+    public double weight(int row, int label) {
+        LinearWeights weights = weightsWith(row);
+        int own = Objects.checkIndex(labelNames().index(label), labels().size());
+        if (weights.outputs() == 1) {
+            double weight = weights.weight(row, 0);
+            return own == 0 ? -weight : weight;
+        }
+        return weights.weight(row, own);
+    }
+
+    private LinearWeights weightsWith(int row) {
+        Objects.checkIndex(row, size());
+        return engine.featureWeights().orElseThrow();
+    }
+
+    /** Keeps only the highest-weighted features, with 8-bit weights. A model without such weights stays as it is. */
+    public ModelImpl compact(int mostFeatures) {
+        if (engine.featureWeights().isEmpty()) {
+            return this;
+        }
+        Engine small = engine.compact(mostFeatures);
+        return rescoredBy(small)
+                .withNames(WeightChanges.only(small.featureWeights().orElseThrow(), names()));
+    }
+
+    /** Returns readable names of the highest-weighted features, by key. */
+    public SortedMap<Long, String> names() {
+        return metadata.names();
+    }
+
+    public ModelImpl withNames(Map<Long, String> names) {
+        return with(metadata.withNames(names));
+    }
+
+    public boolean canBeFineTuned() {
+        return engine.canBeFineTuned();
+    }
+
+    public Optional<FineTuning> fineTuning() {
+        return Optional.ofNullable(engine.common().tuning());
+    }
+
+    /** Corrects the score, merging with any earlier correction. Empty unless the model {@link #canBeFineTuned}. */
+    public Optional<ModelImpl> fineTuned(FineTuning tuning) {
+        return canBeFineTuned()
+                ? Optional.of(rescoredBy(engine.with(engine.common().plus(tuning))))
+                : Optional.empty();
+    }
+
+    // Labels and decisions
 
     @Override
     public List<String> labels() {
-        return labelNames().named(parts.labels());
+        return labelNames().named(engine.common().labels());
     }
 
-    /** {@return how scores become probabilities} */
-    public Link link() {
-        return parts.link();
+    public LabelNames labelNames() {
+        return metadata.labelNames();
     }
 
-    /**
-     * Keeps only the highest-weighted features, with 8-bit weights. In a fine-tuned model this applies to the fine-tuning
-     * weights. Trees are not affected.
-     *
-     * @param mostFeatures the maximum number of features
-     * @return a copy without self-checks, or this model if it has no linear weights
-     */
-    public ModelImpl compact(int mostFeatures) {
-        if (parts.linearWeights().isEmpty()) {
-            return this;
-        }
-        ModelParts small = parts.compact(mostFeatures);
-        return rescored(small)
-                .withNames(WeightChanges.only(small.linearWeights().orElseThrow(), names()));
+    /** Renames the labels {@code on-topic} and {@code spam} in results. */
+    public ModelImpl withLabelNames(LabelNames other) {
+        return other.equals(labelNames()) ? this : with(metadata.withLabelNames(other));
     }
 
-    /** {@return the number of weighted features of a linear model or of the fine-tuning stage; otherwise 0} */
-    public int size() {
-        return parts.size();
+    public LabelRules labelRules() {
+        return metadata.labelRules();
     }
 
-    /**
-     * Returns the key of a weighted feature.
-     *
-     * @param row the feature's index, below {@link #size}
-     * @return its key
-     * @throws IndexOutOfBoundsException if there is no such row; see {@link Trees#asked} for the features of trees
-     */
-    public long key(int row) {
-        return parts.key(row);
-    }
-
-    /**
-     * Returns a feature's weight for a label. With two labels, the two weights differ only in sign.
-     *
-     * @param row the feature's index, below {@link #size}
-     * @param label the label's index
-     * @return the weight
-     * @throws IndexOutOfBoundsException if there is no such row or label
-     */
-    public double weight(int row, int label) {
-        return parts.weight(row, labelNames().index(label));
-    }
-
-    /** {@return whether {@link #fineTuned} accepts this model: a network, or the trees of a Tribuo trainer for two labels} */
-    public boolean canBeFineTuned() {
-        return scorer().acceptsCorrection(link()) && !isOldTreeModel();
-    }
-
-    /** The trees of a Tribuo trainer have neither this link nor learned tables. */
-    private boolean isOldTreeModel() {
-        return scorer() instanceof TreeScorer
-                && (link() == Link.EITHER || !knowledge().equals(Knowledge.NONE));
-    }
-
-    /** {@return the correction applied to the model's score, if the model is fine-tuned} */
-    public Optional<FineTuning> fineTuning() {
-        return Optional.ofNullable(parts.tuning());
-    }
-
-    /**
-     * Applies a correction to this model's score. If the model is already fine-tuned, both corrections are merged into one.
-     *
-     * @param tuning a correction fitted to this model's scores
-     * @return a copy without self-checks, because its probabilities differ
-     * @throws IllegalArgumentException if the model {@linkplain #canBeFineTuned cannot be fine-tuned}
-     */
-    public ModelImpl fineTuned(FineTuning tuning) {
-        if (isOldTreeModel()) {
-            throw new IllegalArgumentException(
-                    "an old tree model cannot be fine-tuned (start from the built-in model instead)");
-        }
-        return withCorrection(tuning);
-    }
-
-    public ModelImpl withCorrection(FineTuning tuning) {
-        FineTuning merged = fineTuning().map(first -> first.then(tuning)).orElse(tuning);
-        return rescored(parts.withTuning(merged));
-    }
-
-    /** {@return the trees, if this is a tree model} */
-    public Optional<Trees> trees() {
-        return scorer() instanceof TreeScorer tree ? Optional.of(new Trees(tree.trees())) : Optional.empty();
-    }
-
-    @Override
-    public ModelImpl anySubject() {
-        if (!judgesSubject()) {
-            return this;
-        }
-        SortedMap<String, String> manifest = new TreeMap<>(manifest());
-        manifest.put("subject", "any");
-        TopicFilter disabled =
-                topicModel().map(model -> new TopicFilter(model, false)).orElse(null);
-        return rescored(parts.withTopic(disabled)).withManifest(manifest);
-    }
-
-    /** {@return the article-level topic model; empty for models from before format version 3} */
-    public Optional<TopicModel> topicModel() {
-        return topicFilter()
-                .map(TopicFilter::model)
-                .map(topic -> languageDetector().map(topic::with).orElse(topic));
-    }
-
-    /**
-     * Sets the topic model and enables the topic filter. It replaces any topic score of the trees.
-     *
-     * @param model the topic model
-     * @return a copy without self-checks, because its probabilities differ
-     * @throws IllegalArgumentException if this is not a news model
-     */
-    public ModelImpl withTopicModel(TopicModel model) {
-        SortedMap<String, String> manifest = new TreeMap<>(manifest());
-        manifest.remove("subject", "any");
-        return rescored(parts.withTopicModel(model)).withManifest(manifest);
-    }
-
-    /**
-     * Moves the threshold of the topic model. Lower values keep more articles.
-     *
-     * @param probability the probability of geopolitics below which an article is off-topic
-     * @return a copy without self-checks, because its probabilities differ
-     * @throws IllegalArgumentException if the probability is not between 0 and 1, or there is no topic model
-     */
-    public ModelImpl withSubjectThreshold(double probability) {
-        TopicFilter topic = parts.topic();
-        if (topic == null) {
-            throw new IllegalArgumentException("the model has no topic model");
-        }
-        // Whoever lowers the threshold expects to get single paragraphs back too.
-        ModelParts own = probability < topic.model().threshold() ? parts.withoutSingleTopic() : parts;
-        return rescored(own.withTopic(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
-    }
-
-    @Override
-    public ModelImpl withBuiltInMarkup() {
-        return with(metadata.withOptions(options().withBuiltInMarkup()));
-    }
-
-    /** {@return whether web pages are classified by the {@linkplain #withBuiltInMarkup built-in markup model}} */
-    public boolean usesMarkup() {
-        return options().usesMarkup();
-    }
-
-    @Override
-    public boolean judgesSubject() {
-        return pipeline.filtersTopic();
-    }
-
-    /** {@return the learned tables that the features use; the built-in model has none} */
-    public Knowledge knowledge() {
-        return parts.knowledge();
-    }
-
-    /** {@return the calibration applied to probabilities} */
     public Calibration calibration() {
         return metadata.calibration();
+    }
+
+    public ModelImpl with(Calibration calibration) {
+        return with(metadata.withCalibration(calibration));
     }
 
     @Override
@@ -312,41 +236,6 @@ public final class ModelImpl extends Model {
         return labelNames().isStandard()
                 ? own
                 : new DecisionPolicy(labelNames().named(own.dropLabel()), own.review(), own.drop());
-    }
-
-    @Override
-    public SortedMap<String, String> manifest() {
-        return metadata.manifest();
-    }
-
-    /** {@return readable names of the highest-weighted features, by key} */
-    public SortedMap<Long, String> names() {
-        return metadata.names();
-    }
-
-    /**
-     * Replaces the calibration.
-     *
-     * @param calibration the new calibration
-     * @return a copy
-     */
-    public ModelImpl with(Calibration calibration) {
-        return with(metadata.withCalibration(calibration));
-    }
-
-    /** Replaces the learned tables, and drops the self-checks. */
-    public ModelImpl with(Knowledge other) {
-        return rescored(parts.withKnowledge(other));
-    }
-
-    /** {@return the smoothing of one score across neighbouring paragraphs, if any; a network has none} */
-    public Optional<RunSmoothing> smoothing() {
-        return scorer() instanceof TreeScorer tree ? tree.smoothing() : Optional.empty();
-    }
-
-    /** {@return the second-stage trees, which rescore each paragraph in its context, if any; a network has none} */
-    public Optional<Trees> secondTrees() {
-        return scorer() instanceof TreeScorer tree ? tree.second().map(Trees::new) : Optional.empty();
     }
 
     @Override
@@ -384,11 +273,12 @@ public final class ModelImpl extends Model {
         if (sorted.equals(dropLabels())) {
             return this;
         }
-        if (link() == Link.EITHER) {
+        if (isNews()) {
             throw new IllegalArgumentException("a news model can drop only the label " + policy().dropLabel());
         }
         String first = labelNames().standard(sorted.get(0));
-        double drop = labelRules().thresholds().dropThreshold(parts.labels().indexOf(first));
+        double drop =
+                labelRules().thresholds().dropThreshold(engine.common().labels().indexOf(first));
         return with(metadata.withPolicy(new DecisionPolicy(first, DecisionPolicy.STANDARD.review(), drop))
                 .withLabelRules(labelRules().withFurtherDropLabels(sorted.subList(1, sorted.size()))));
     }
@@ -404,23 +294,16 @@ public final class ModelImpl extends Model {
                 metadata.withLabelRules(labelRules().withThresholds(labelNames().reordered(thresholds))));
     }
 
+    // Site templates
+
     @Override
     public SiteTemplates templates() {
-        return parts.templates();
+        return templates;
     }
 
-    /** {@return whether the model has two labels, one of which it drops, as site templates require} */
+    /** Returns whether the model has two labels, one of which it drops, as site templates require. */
     public boolean supportsTemplates() {
         return labels().size() == 2 && labels().contains(policy().dropLabel());
-    }
-
-    @Override
-    public ModelImpl withTemplates(SiteTemplates templates) {
-        if (templates.isEmpty() && templates().isEmpty()) {
-            return this;
-        }
-        requireTemplateSupport();
-        return new ModelImpl(parts.withTemplates(templates), metadata);
     }
 
     public void requireTemplateSupport() {
@@ -431,26 +314,168 @@ public final class ModelImpl extends Model {
     }
 
     @Override
+    public ModelImpl withTemplates(SiteTemplates other) {
+        if (other.isEmpty() && templates.isEmpty()) {
+            return this;
+        }
+        requireTemplateSupport();
+        return of(engine, other, metadata);
+    }
+
+    // The parts of news models
+
+    /** Returns whether the model reads each paragraph in the context of its article. */
+    public boolean isNews() {
+        return engine instanceof NewsEngine;
+    }
+
+    @Override
+    public boolean judgesSubject() {
+        return engine.filtersTopic();
+    }
+
+    @Override
+    public ModelImpl anySubject() {
+        if (!judgesSubject()) {
+            return this;
+        }
+        SortedMap<String, String> manifest = new TreeMap<>(manifest());
+        manifest.put("subject", "any");
+        return rescoredBy(engine.withoutTopicFilter()).withManifest(manifest);
+    }
+
+    public Optional<TopicModel> topicModel() {
+        return engine.newsParts().topicModel();
+    }
+
+    public Optional<TopicFilter> topicFilter() {
+        return Optional.ofNullable(engine.newsParts().topic());
+    }
+
+    /** Sets the topic model of a news model, and enables the topic filter. */
+    public ModelImpl withNewsTopic(TopicModel topic) {
+        SortedMap<String, String> manifest = new TreeMap<>(manifest());
+        manifest.remove("subject", "any");
+        return rescoredBy(requireNews().withTopicModel(topic)).withManifest(manifest);
+    }
+
+    /** Moves the threshold of the topic model, and throws {@link IllegalArgumentException} if there is none. */
+    public ModelImpl withSubjectThreshold(double probability) {
+        if (topicFilter().isEmpty()) {
+            throw new IllegalArgumentException("the model has no topic model");
+        }
+        return rescoredBy(requireNews().withTopicThreshold(probability));
+    }
+
+    @Override
+    public Optional<LanguageIdModel> languageIdModel() {
+        return engine.newsParts().languageIdModel();
+    }
+
+    /** Returns the model for missing and misplaced line breaks; if it is empty, only whole lines are removed. */
+    public Optional<SegmentModel> segmentModel() {
+        return Optional.ofNullable(engine.newsParts().segments());
+    }
+
+    public boolean cleansOtherLanguages() {
+        return engine.cleansOtherLanguages();
+    }
+
+    @Override
+    public ModelImpl keepOtherLanguages() {
+        return rescoredBy(engine.keepingOtherLanguages());
+    }
+
+    /** Switches off a hand-set rule. */
+    public ModelImpl without(FixedRule rule) {
+        return with(engine.with(engine.common().without(rule)));
+    }
+
+    /** Changes the optional parts of a news model. */
+    public ModelImpl withNewsParts(UnaryOperator<NewsParts> change) {
+        return with(requireNews().with(change.apply(engine.newsParts())));
+    }
+
+    private NewsEngine requireNews() {
+        if (engine instanceof NewsEngine news) {
+            return news;
+        }
+        throw new IllegalArgumentException("this requires a news model, not " + this);
+    }
+
+    // The parts of networks
+
+    public Optional<Network> network() {
+        return engine.network();
+    }
+
+    /** Changes the parts of the passes that follow a network. */
+    public ModelImpl withNetworkParts(UnaryOperator<NetworkParts> change) {
+        if (engine instanceof NetworkEngine network) {
+            return with(network.with(change.apply(network.networkParts())));
+        }
+        throw new IllegalArgumentException("this requires a network, not " + this);
+    }
+
+    public Optional<SingleTextModel> singleTexts() {
+        return Optional.ofNullable(engine.networkParts().singleTexts());
+    }
+
+    public Optional<UnrelatedModel> unrelated() {
+        return Optional.ofNullable(engine.networkParts().unrelated());
+    }
+
+    /** Returns whether the model has the pass that {@link #keepUnrelated} switches off. */
+    public boolean removesUnrelated() {
+        return engine.networkParts().removesUnrelated();
+    }
+
+    @Override
+    public ModelImpl keepUnrelated() {
+        return removesUnrelated() ? withNetworkParts(NetworkParts::keepingUnrelated) : this;
+    }
+
+    /** Also removes a table's spam rows from articles, but not variants of its other rows. This needs word pairs to have an effect. */
+    public ModelImpl withTaughtSpam(List<String> spam, List<String> story) {
+        return unrelated()
+                .flatMap(own -> own.wording().map(wording -> own.withWording(wording.taught(spam, story))))
+                .map(taught -> withNetworkParts(parts -> parts.withUnrelated(taught)))
+                .orElse(this);
+    }
+
+    // Provenance and options
+
+    @Override
+    public SortedMap<String, String> manifest() {
+        return metadata.manifest();
+    }
+
+    @Override
     public ModelImpl withManifest(Map<String, String> manifest) {
         return with(metadata.withManifest(manifest));
     }
 
-    /**
-     * Replaces the readable feature names.
-     *
-     * @param names names by feature key
-     * @return a copy
-     */
-    public ModelImpl withNames(Map<Long, String> names) {
-        return with(metadata.withNames(names));
+    public ModelOptions options() {
+        return metadata.options();
+    }
+
+    /** Returns whether a built-in markup model classifies web pages. */
+    public boolean usesMarkup() {
+        return options().usesMarkup();
+    }
+
+    @Override
+    public ModelImpl withBuiltInMarkup() {
+        return with(metadata.withOptions(options().withBuiltInMarkup()));
+    }
+
+    public List<SelfCheck> selfChecks() {
+        return metadata.selfChecks();
     }
 
     /**
-     * Sets the texts of the self-checks. {@link ModelFile} stores their probabilities when it writes the model, and verifies
-     * them when it reads it. A model with a sentence encoder stores none, because its probabilities vary slightly by processor.
-     *
-     * @param texts the texts to store in the model
-     * @return a copy
+     * Sets the texts of the self-checks, whose probabilities are stored in the file and verified when it is read. A model
+     * with a sentence encoder stores none, because its probabilities vary slightly by processor.
      */
     public ModelImpl withGolden(List<String> texts) {
         if (recipe().encoder().isPresent()) {
@@ -464,177 +489,16 @@ public final class ModelImpl extends Model {
         return with(metadata.withSelfChecks(checks));
     }
 
-    /** {@return the separate model for plain text and Markdown in languages other than English; a network needs none} */
-    public Optional<MarkupModel> otherLanguages() {
-        return Optional.ofNullable(parts.otherLanguages()).map(Supplier::get);
+    /** Replaces the engine. The self-checks keep their texts. */
+    public ModelImpl with(Engine other) {
+        return new ModelImpl(other, templates, index, metadata);
     }
 
-    /** {@return whether a network or a model for {@linkplain #otherLanguages other languages} cleans text that is not English} */
-    public boolean cleansOtherLanguages() {
-        return parts.otherLanguages() != null
-                || (scorer() instanceof NetworkScorer network && network.cleansOtherLanguages());
+    private ModelImpl with(ModelMetadata other) {
+        return new ModelImpl(engine, templates, index, other);
     }
 
-    /** Adds the trees for other languages, which only stored models have. */
-    public ModelImpl withOtherLanguages(MarkupModel lines) {
-        return new ModelImpl(parts.withOtherLanguages(() -> lines), metadata);
-    }
-
-    @Override
-    public Optional<LanguageIdModel> languageIdModel() {
-        return Optional.ofNullable(parts.languageId()).map(LanguageIdModelImpl::new);
-    }
-
-    /**
-     * Replaces the hand-written language rules with a trained identifier. This also turns on the rules {@link
-     * FixedRule#REPEATED_PARAGRAPH} and {@link FixedRule#ENGLISH_PARAGRAPH}, unless they are {@linkplain #without switched off}.
-     *
-     * @param identifier the identifier
-     * @return a copy
-     * @throws IllegalArgumentException if this is not a news model
-     */
-    public ModelImpl withLanguageIdModel(LanguageIdModel identifier) {
-        return new ModelImpl(parts.withLanguageId(LanguageIdModelImpl.detectorOf(identifier)), metadata);
-    }
-
-    /** {@return the model for missing and misplaced line breaks; if it is empty, only whole lines are removed} */
-    public Optional<SegmentModel> segmentModel() {
-        return Optional.ofNullable(parts.segments());
-    }
-
-    /**
-     * Sets the model that joins broken lines and finds boilerplate inside a line. With it, a phrase rule of {@link
-     * ArticleCleaner} applies to all lines that were joined with the one that contains the phrase.
-     *
-     * @param segments the segment model
-     * @return a copy
-     * @throws IllegalArgumentException if this is not a news model
-     */
-    public ModelImpl withSegmentModel(SegmentModel segments) {
-        return new ModelImpl(parts.withSegments(segments), metadata);
-    }
-
-    @Override
-    public ModelImpl keepOtherLanguages() {
-        TopicFilter topic = parts.topic();
-        ModelParts english = topic == null
-                ? parts
-                : parts.withTopic(new TopicFilter(topic.model().inOneLanguage(), topic.enabled()));
-        if (scorer() instanceof NetworkScorer network) {
-            english = english.withScorer(new NetworkScorer(network.network(), false, network.generation()));
-        }
-        return rescored(english.withOtherLanguages(null));
-    }
-
-    @Override
-    public ModelImpl keepUnrelated() {
-        return removesUnrelated() ? new ModelImpl(parts.keepingUnrelated(), metadata) : this;
-    }
-
-    /** {@return whether the model has the pass that {@link #keepUnrelated} switches off} */
-    public boolean removesUnrelated() {
-        return parts.unrelated() != null && passSettings().removesUnrelated();
-    }
-
-    /**
-     * Switches off a hand-set rule. A network applies only {@link FixedRule#FOREIGN_PARAGRAPH} and {@link
-     * FixedRule#REPEATED_PARAGRAPH}, so the others are already off.
-     *
-     * @param rule a rule for text
-     * @return the new model
-     */
-    public ModelImpl without(FixedRule rule) {
-        return new ModelImpl(parts.without(rule), metadata);
-    }
-
-    /** {@return the hand-set rules that are switched off} */
-    public Set<FixedRule> omittedRules() {
-        return parts.omitted();
-    }
-
-    @Override
-    public String toString() {
-        return "Model[labels: " + String.join(", ", labels()) + "]";
-    }
-
-    public Optional<LearnedDetector> languageDetector() {
-        return Optional.ofNullable(parts.languageId());
-    }
-
-    public Scorer scorer() {
-        return parts.scorer();
-    }
-
-    public ModelOptions options() {
-        return metadata.options();
-    }
-
-    public List<SelfCheck> selfChecks() {
-        return metadata.selfChecks();
-    }
-
-    public Optional<TopicFilter> topicFilter() {
-        return Optional.ofNullable(parts.topic());
-    }
-
-    public Optional<UnrelatedModel> unrelated() {
-        return Optional.ofNullable(parts.unrelated());
-    }
-
-    public ModelImpl withUnrelated(@Nullable UnrelatedModel other) {
-        return new ModelImpl(parts.withUnrelated(other), metadata);
-    }
-
-    public PassSettings passSettings() {
-        return parts.passSettings();
-    }
-
-    public ModelImpl withPassSettings(PassSettings other) {
-        return new ModelImpl(parts.withPassSettings(other), metadata);
-    }
-
-    public LabelRules labelRules() {
-        return metadata.labelRules();
-    }
-
-    public LabelNames labelNames() {
-        return metadata.labelNames();
-    }
-
-    public ModelImpl withLabelNames(LabelNames other) {
-        return other.equals(labelNames()) ? this : with(metadata.withLabelNames(other));
-    }
-
-    public Optional<SingleTextModel> singleTexts() {
-        return Optional.ofNullable(parts.singleTexts());
-    }
-
-    public ModelImpl withSingleTexts(SingleTextModel other) {
-        return new ModelImpl(parts.withSingleTexts(other), metadata);
-    }
-
-    public Optional<PageTuning> pageTuning() {
-        return Optional.ofNullable(parts.pageTuning());
-    }
-
-    public ModelImpl withPageTuning(PageTuning other) {
-        return new ModelImpl(parts.withPageTuning(other), metadata);
-    }
-
-    public Pipeline pipeline() {
-        return pipeline;
-    }
-
-    ModelImpl with(ModelMetadata other) {
-        return new ModelImpl(parts, other);
-    }
-
-    public ModelImpl with(Scorer other) {
-        return new ModelImpl(parts.withScorer(other), metadata);
-    }
-
-    /** Replaces parts in a way that changes the scores, and therefore drops the self-checks. */
-    private ModelImpl rescored(ModelParts other) {
-        return new ModelImpl(other, metadata.withSelfChecks(List.of()));
+    private ModelImpl rescoredBy(Engine other) {
+        return new ModelImpl(other, templates, index, metadata.withSelfChecks(List.of()));
     }
 }

@@ -1,20 +1,26 @@
 package org.parasift.classify.internal.model;
 
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.internal.format.CalibrationSection;
+import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.parts.settings.LabelNames;
+import org.parasift.classify.internal.pipeline.score.MarkupScorer;
 
 /**
  * Holds the parts of a model that can be set after training.
  *
  * @param manifest the provenance, to which the options are added
- * @param labelNames what results call the labels; all other parts have the labels of {@link ModelParts}
+ * @param labelNames what results call the labels; all other parts have the labels of {@link CommonParts}
  */
 public record ModelMetadata(
         Calibration calibration,
@@ -39,6 +45,75 @@ public record ModelMetadata(
         manifest = Collections.unmodifiableSortedMap(options.writtenTo(manifest));
         names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
         selfChecks = List.copyOf(selfChecks);
+    }
+
+    /** Reads the sections of a model with this many labels. */
+    public static ModelMetadata read(ModelContainer file, int labels) {
+        Calibration calibration = file.required("CALI", CalibrationSection::read);
+        DecisionPolicy policy = file.required("POLI", ModelMetadata::readPolicy);
+        SortedMap<String, String> manifest = file.required("MANI", ModelContainer::readManifest);
+        return new ModelMetadata(
+                calibration,
+                policy,
+                ModelOptions.NONE.updatedFrom(manifest),
+                manifest,
+                file.required("NAME", ModelMetadata::readNames),
+                file.required("GOLD", from -> SelfCheck.readAll(from, labels)),
+                file.optional("RULE", LabelRules::read).orElse(LabelRules.NONE),
+                file.optional("ALIA", ModelMetadata::readLabelNames).orElse(LabelNames.STANDARD));
+    }
+
+    private static DecisionPolicy readPolicy(ModelReader from) {
+        return new DecisionPolicy(from.readText("drop label"), from.readDouble("review"), from.readDouble("drop"));
+    }
+
+    private static SortedMap<Long, String> readNames(ModelReader from) {
+        return from.readMap(12, "names", () -> from.readLongs(1, "name key")[0], () -> from.readText("name"));
+    }
+
+    private static LabelNames readLabelNames(ModelReader from) {
+        return new LabelNames(from.readText("name of on-topic"), from.readText("name of spam"));
+    }
+
+    /** Writes the last sections of a model file. */
+    public void write(ModelWriter out) throws IOException {
+        out.section("CALI", to -> CalibrationSection.write(calibration, to));
+        out.section("POLI", to -> {
+            to.writeText(policy.dropLabel());
+            to.writeDouble(policy.review());
+            to.writeDouble(policy.drop());
+        });
+        if (!labelRules.equals(LabelRules.NONE)) {
+            out.section("RULE", labelRules::write);
+        }
+        if (!labelNames.isStandard()) {
+            out.section("ALIA", to -> {
+                to.writeText(labelNames.story());
+                to.writeText(labelNames.spam());
+            });
+        }
+        out.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
+        out.section("NAME", to -> to.writeMap(names, to::writeLong, to::writeText));
+        out.section("GOLD", to -> to.writeAll(selfChecks, check -> check.write(to)));
+    }
+
+    /** Returns the oldest format version that has these sections. */
+    public int formatVersion() {
+        if (!labelNames.isStandard()) {
+            return 10;
+        }
+        return labelRules.equals(LabelRules.NONE) ? 1 : 9;
+    }
+
+    /** Throws {@link IllegalArgumentException} unless the metadata suits a model's labels. */
+    void requireMatch(List<String> labels) {
+        if (calibration.labels() != 0 && calibration.labels() != labels.size()) {
+            throw new IllegalArgumentException("calibration is for " + calibration.labels() + " labels, not " + labels);
+        }
+        if (!labelNames.isStandard() && !labels.equals(MarkupScorer.LABELS)) {
+            throw new IllegalArgumentException("label names require " + MarkupScorer.LABELS + ", not " + labels);
+        }
+        labelRules.requireMatch(labels, policy);
     }
 
     ModelMetadata withCalibration(Calibration other) {
@@ -76,7 +151,7 @@ public record ModelMetadata(
                 calibration, policy, options, manifest, new TreeMap<>(other), selfChecks, labelRules, labelNames);
     }
 
-    ModelMetadata withSelfChecks(List<SelfCheck> other) {
+    public ModelMetadata withSelfChecks(List<SelfCheck> other) {
         return new ModelMetadata(calibration, policy, options, manifest, names, other, labelRules, labelNames);
     }
 }

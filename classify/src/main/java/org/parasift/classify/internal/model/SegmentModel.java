@@ -1,10 +1,10 @@
 package org.parasift.classify.internal.model;
 
 import java.util.Map;
-import org.parasift.classify.internal.legacy.TreeModels;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.parts.segmenter.GapModel;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
+import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
 
 /**
  * The part of the built-in model that finds missing and misplaced line breaks, and boilerplate inside a line. Immutable
@@ -43,7 +43,7 @@ public final class SegmentModel {
                         limit(limits, "attached"),
                         limit(limits, "other-language"),
                         limit(limits, "line")));
-        TreeModels.requireSegmentColumns(segmenter);
+        Segmenter.requireColumns(segmenter.segmentTrees(), PieceColumns.NAMES);
         return new SegmentModel(segmenter);
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.internal.parts.layout.UnitReader;
+import org.parasift.classify.internal.parts.network.NetworkSwitches;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.pipeline.pass.CaptionPass;
 import org.parasift.classify.internal.pipeline.pass.DecisionPass;
@@ -25,14 +26,14 @@ import org.parasift.features.internal.network.TextEncoder;
 public final class NetworkPasses implements PassFactory {
     @Override
     public Passes passes(CompiledModel model, TextModelScorer scorer) {
-        NetworkScorer network = (NetworkScorer) model.text().scorer();
+        NetworkSwitches switches = switches(model);
         boolean cleansOtherLanguages =
-                network.cleansOtherLanguages() || model.languageNeutral().isPresent();
+                switches.cleansOtherLanguages() || model.languageNeutral().isPresent();
         DecisionPass decision =
                 new DecisionPass(model.policy(), model.topicPolicy(), false, model.markupPolicy(), List.of());
         Pass topic = model.topicPass(scorer, true);
         List<Pass> rescoring = new ArrayList<>();
-        if (network.hasSafeguards()) {
+        if (switches.protectsShortItems()) {
             rescoring.add(new CaptionPass(scorer));
         }
         model.singleParagraphPass(scorer).ifPresent(rescoring::add);
@@ -43,7 +44,7 @@ public final class NetworkPasses implements PassFactory {
         if (model.uses(FixedRule.FOREIGN_PARAGRAPH)) {
             rescoring.add(new ForeignParagraphPass(scorer, model.language().orElseThrow(), false));
         }
-        rescoring.add(new ErrorPagePass(scorer, network.hasSafeguards()));
+        rescoring.add(new ErrorPagePass(scorer, switches.protectsShortItems()));
         if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
             rescoring.add(new RepeatPass(scorer, cleansOtherLanguages, TextEncoder.PROSE, model.settings()));
         }
@@ -55,7 +56,7 @@ public final class NetworkPasses implements PassFactory {
                 new NetworkPass(scorer, cleansOtherLanguages),
                 topic,
                 rescoring,
-                network.hasSafeguards() ? inOrder(decision, new ShortItemPass(scorer)) : decision,
+                switches.protectsShortItems() ? inOrder(decision, new ShortItemPass(scorer)) : decision,
                 model.templatePass(scorer),
                 new LineResultPass(scorer, decision));
     }
@@ -81,8 +82,12 @@ public final class NetworkPasses implements PassFactory {
         };
     }
 
+    private static NetworkSwitches switches(CompiledModel model) {
+        return ((NetworkScorer) model.text().scorer()).switches();
+    }
+
     private static UnitReader reader(CompiledModel model) {
-        boolean decodesEntities = ((NetworkScorer) model.text().scorer()).decodesEntities();
+        boolean decodesEntities = switches(model).decodesEntities();
         return new UnitReader(model.segmenter().orElseThrow(), model.englishCheck(), true, decodesEntities);
     }
 }

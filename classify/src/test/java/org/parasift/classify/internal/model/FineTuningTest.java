@@ -15,6 +15,7 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
+import org.parasift.classify.TreeParts;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.math.weights.Link;
@@ -60,7 +61,8 @@ class FineTuningTest {
     @Test
     void scaleAndBiasApplyToTheBaseScore() {
         double[] before = scores(BASE);
-        double[] after = scores(BASE.fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], false)));
+        double[] after = scores(BASE.fineTuned(FineTuning.of(0.5, 1, new long[0], new double[0], false))
+                .orElseThrow());
         for (int p = 0; p < before.length; p++) {
             assertThat(after[p]).isCloseTo(0.5 * before[p] + 1, within(1e-9));
         }
@@ -68,8 +70,9 @@ class FineTuningTest {
 
     @Test
     void contributionsAddUpToTheScore() {
-        for (Explanation why :
-                ParagraphClassifier.of(BASE.fineTuned(random(1, 0.8))).explain(ARTICLE)) {
+        for (Explanation why : ParagraphClassifier.of(
+                        BASE.fineTuned(random(1, 0.8)).orElseThrow())
+                .explain(ARTICLE)) {
             double sum = 0;
             for (Reason reason : why.reasons()) {
                 sum += reason.contribution();
@@ -81,20 +84,26 @@ class FineTuningTest {
 
     @Test
     void twoCorrectionsMergeIntoOne() {
-        double[] first = scores(BASE.fineTuned(random(1, 0.8)));
-        double[] secondAlone = scores(BASE.fineTuned(random(2, 0)));
-        ModelImpl both = BASE.fineTuned(random(1, 0.8)).fineTuned(random(2, 0.5));
+        double[] first = scores(BASE.fineTuned(random(1, 0.8)).orElseThrow());
+        double[] secondAlone = scores(BASE.fineTuned(random(2, 0)).orElseThrow());
+        ModelImpl both = BASE.fineTuned(random(1, 0.8))
+                .orElseThrow()
+                .fineTuned(random(2, 0.5))
+                .orElseThrow();
         double[] merged = scores(both);
         for (int p = 0; p < first.length; p++) {
             assertThat(merged[p]).isCloseTo(0.5 * first[p] + secondAlone[p], within(1e-5));
         }
-        assertThat(both.size()).isEqualTo(BASE.fineTuned(random(1, 1)).size());
+        assertThat(both.size())
+                .isEqualTo(BASE.fineTuned(random(1, 1)).orElseThrow().size());
     }
 
     @Test
     void theTopicIsReadFromTheSameTextAsBefore() {
         Model builtIn = ParagraphClassifier.builtIn().model();
-        Model keepingAll = ModelImpl.of(builtIn).fineTuned(FineTuning.of(1, -30, new long[0], new double[0], false));
+        Model keepingAll = ModelImpl.of(builtIn)
+                .fineTuned(FineTuning.of(1, -30, new long[0], new double[0], false))
+                .orElseThrow();
         Article article = Article.of(
                 "a",
                 List.of(
@@ -108,24 +117,27 @@ class FineTuningTest {
 
     @Test
     void survivesFilesCopiesAndCompaction() {
-        ModelImpl tuned = BASE.fineTuned(random(1, 0.8)).withGolden(List.of("Sign up for our newsletter"));
+        ModelImpl tuned =
+                BASE.fineTuned(random(1, 0.8)).orElseThrow().withGolden(List.of("Sign up for our newsletter"));
         byte[] bytes = ModelSections.bytes(tuned);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).as("format version").isEqualTo(10);
         assertThat(scores(ModelSections.parse(bytes))).isEqualTo(scores(tuned));
-        assertThat(scores(tuned.with(tuned.knowledge()).withPolicy(DecisionPolicy.STANDARD)))
+        assertThat(scores(TreeParts.withKnowledge(tuned, tuned.knowledge()).withPolicy(DecisionPolicy.STANDARD)))
                 .isEqualTo(scores(tuned));
 
         assertThat(tuned.compact(20).size()).isEqualTo(20);
         Model compact = ModelSections.parse(ModelSections.bytes(tuned.compact(100_000)));
         assertThat(scores(compact)).containsExactly(scores(tuned), within(0.05));
-        assertThat(scores(ModelImpl.of(compact).fineTuned(random(2, 1))))
-                .containsExactly(scores(tuned.fineTuned(random(2, 1))), within(0.1));
+        assertThat(scores(ModelImpl.of(compact).fineTuned(random(2, 1)).orElseThrow()))
+                .containsExactly(scores(tuned.fineTuned(random(2, 1)).orElseThrow()), within(0.1));
     }
 
     @Test
     void linearModelsAreRefused() {
         ModelImpl linear = ModelImpl.linear(
                 FeatureRecipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
-        assertThatThrownBy(() -> linear.fineTuned(random(1, 1))).hasMessageContaining("requires trees or a network");
+        assertThat(linear.fineTuned(random(1, 1))).isEmpty();
+        assertThatThrownBy(() -> TreeParts.corrected(linear, random(1, 1)))
+                .hasMessageContaining("requires trees or a network");
     }
 }

@@ -33,7 +33,7 @@ class TopicFilterTest {
             They agreed to meet again next month, according to a statement from both sides.
             """;
     private static final ModelImpl MODEL =
-            ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(twoWords());
+            ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(twoWords());
 
     private final ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(MODEL));
 

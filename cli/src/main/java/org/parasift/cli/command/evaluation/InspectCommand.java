@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -67,7 +67,7 @@ public final class InspectCommand extends BaseCommand {
         if (multiLabel.isPresent()) {
             describe(option, multiLabel.get());
         } else {
-            describe(option, option.read(console));
+            describe(option, ModelImpl.of(option.read(console)));
         }
     }
 
@@ -107,35 +107,32 @@ public final class InspectCommand extends BaseCommand {
         console.out().write(JsonWriter.indented(fields));
     }
 
-    private void describe(ModelOption option, Model model) throws IOException {
+    private void describe(ModelOption option, ModelImpl model) throws IOException {
         if (json) {
             writeJson(model.labels(), false, model.recipe(), model.manifest());
             return;
         }
-        String size = ModelImpl.of(model)
-                .trees()
+        String size = model.trees()
                 .map(trees -> trees.columns().size() + " columns under " + NumberFormats.count(trees.size(), "tree"))
-                .orElseGet(() -> ModelImpl.of(model).canBeFineTuned()
-                        ? "read by a network"
-                        : Integer.toString(ModelImpl.of(model).size()));
+                .orElseGet(() -> model.network().isPresent() ? "read by a network" : Integer.toString(model.size()));
         String spam = model.policy().dropLabel();
         StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
                 + ModelOption.bytes(model).length + " bytes"
                 + "\nlabels       " + labels(model.labels())
                 + "\nfeatures     " + size
-                + "\nlink         " + ModelImpl.of(model).link() + "\n");
-        ModelImpl.of(model)
-                .fineTuning()
+                + "\nlink         " + model.link() + "\n");
+        model.fineTuning()
                 .ifPresent(tuning -> text.append("fine-tuning  "
-                        + NumberFormats.count(ModelImpl.of(model).size(), "feature")
+                        + NumberFormats.count(model.size(), "feature")
                         + ", scale " + NumberFormats.score(tuning.scale()) + ", bias " + Figures.signed(tuning.bias())
                         + "\n"));
-        ModelImpl.of(model)
-                .smoothing()
+        model.engine()
+                .trees()
+                .flatMap(TreeStages::smoothing)
                 .ifPresent(how -> text.append("runs         score " + how.output()
                         + " is smoothed over up to four paragraphs, with a bonus of " + NumberFormats.score(how.step())
                         + " for each further one\n"));
-        text.append("calibration  " + calibration(ModelImpl.of(model).calibration()) + "\ndecisions    "
+        text.append("calibration  " + calibration(model.calibration()) + "\ndecisions    "
                 + (model.labels().contains(spam)
                         ? "P(" + String.join(" or ", model.dropLabels()) + "): " + Figures.thresholds(model.policy())
                         : "none: there is no label " + spam)
@@ -143,14 +140,13 @@ public final class InspectCommand extends BaseCommand {
         if (!model.labelThresholds().isEmpty()) {
             text.append("threshold    " + TrainingText.labelRule(model) + "\n");
         }
-        ModelImpl.of(model)
-                .topicModel()
+        model.topicModel()
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
                         + NumberFormats.score(topic.threshold()) + ", review below "
                         + NumberFormats.score(topic.review())
                         + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
         text.append(
-                ModelImpl.of(model).removesUnrelated()
+                model.removesUnrelated()
                         ? "unrelated    removes advertisements and paragraphs on another topic\n"
                         : "");
         text.append(isBrief() ? ModelSummary.training(model.manifest()) : provenance(model.recipe(), model.manifest()));
@@ -189,20 +185,15 @@ public final class InspectCommand extends BaseCommand {
                 : "none";
     }
 
-    private void strongest(StringBuilder text, Model model) {
-        if (ModelImpl.of(model).trees().isPresent()) {
-            columns(text, ModelImpl.of(model).trees().get());
-            if (ModelImpl.of(model).fineTuning().isEmpty()) {
-                return;
-            }
-        } else if (ModelImpl.of(model).canBeFineTuned()
-                && ModelImpl.of(model).fineTuning().isEmpty()) {
-            return; // a network has no weights per feature
+    private void strongest(StringBuilder text, ModelImpl model) {
+        model.trees().ifPresent(trees -> columns(text, trees));
+        if (model.engine().featureWeights().isEmpty()) {
+            return;
         }
         Map<Long, Integer> rowOf = new TreeMap<>();
-        for (int row = 0; row < ModelImpl.of(model).size(); row++) {
-            if (ModelImpl.of(model).names().containsKey(ModelImpl.of(model).key(row))) {
-                rowOf.put(ModelImpl.of(model).key(row), row);
+        for (int row = 0; row < model.size(); row++) {
+            if (model.names().containsKey(model.key(row))) {
+                rowOf.put(model.key(row), row);
             }
         }
         if (rowOf.isEmpty()) {
@@ -213,7 +204,7 @@ public final class InspectCommand extends BaseCommand {
         for (int label = binary ? 1 : 0; label < model.labels().size(); label++) {
             int of = label;
             List<Integer> rows = new ArrayList<>(rowOf.values());
-            rows.sort(Comparator.comparingDouble(row -> -ModelImpl.of(model).weight(row, of)));
+            rows.sort(Comparator.comparingDouble(row -> -model.weight(row, of)));
             weights(text, model, rows, label);
             if (binary) {
                 Collections.reverse(rows);
@@ -233,17 +224,16 @@ public final class InspectCommand extends BaseCommand {
                         column -> text.append(Figures.line(NumberFormats.grouped(column.getValue()), column.getKey())));
     }
 
-    private void weights(StringBuilder text, Model model, List<Integer> rows, int label) {
+    private void weights(StringBuilder text, ModelImpl model, List<Integer> rows, int label) {
         text.append("\nstrongest for " + model.labels().get(label) + "\n");
         List<Integer> inFavour = rows.stream()
-                .filter(row -> ModelImpl.of(model).weight(row, label) > 0)
+                .filter(row -> model.weight(row, label) > 0)
                 .limit(features)
                 .toList();
         text.append(inFavour.isEmpty() ? "  no named feature\n" : "");
         for (int row : inFavour) {
-            String name = String.valueOf(
-                    ModelImpl.of(model).names().get(ModelImpl.of(model).key(row)));
-            text.append(Figures.line(Figures.signed(ModelImpl.of(model).weight(row, label)), name));
+            String name = String.valueOf(model.names().get(model.key(row)));
+            text.append(Figures.line(Figures.signed(model.weight(row, label)), name));
         }
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.internal.numerals.NumberFormats;
 
@@ -41,13 +40,7 @@ final class ModelSummary {
     }
 
     /** Lists the single words with the highest weights, in one line for each of the first labels. */
-    static String strongestWords(Model model) {
-        boolean hasWeights = ModelImpl.of(model).fineTuning().isPresent()
-                || (ModelImpl.of(model).trees().isEmpty()
-                        && !ModelImpl.of(model).canBeFineTuned());
-        if (!hasWeights) {
-            return "";
-        }
+    static String strongestWords(ModelImpl model) {
         StringBuilder text = new StringBuilder();
         for (int label = 0; label < Math.min(LABELS, model.labels().size()); label++) {
             String words = strongestWords(model, label);
@@ -56,14 +49,12 @@ final class ModelSummary {
         return text.isEmpty() ? "" : "\nstrongest words\n" + text;
     }
 
-    private static String strongestWords(Model model, int label) {
-        return IntStream.range(0, ModelImpl.of(model).size())
-                .filter(row -> ModelImpl.of(model).weight(row, label) > 0)
+    private static String strongestWords(ModelImpl model, int label) {
+        return IntStream.range(0, model.size())
+                .filter(row -> model.weight(row, label) > 0)
                 .boxed()
-                .sorted(Comparator.comparingDouble(row -> -ModelImpl.of(model).weight(row, label)))
-                .map(row -> ModelImpl.of(model)
-                        .names()
-                        .getOrDefault(ModelImpl.of(model).key(row), ""))
+                .sorted(Comparator.comparingDouble(row -> -model.weight(row, label)))
+                .map(row -> model.names().getOrDefault(model.key(row), ""))
                 .filter(name -> name.startsWith(WORD) && !name.contains(" "))
                 .limit(WORDS)
                 .map(name -> name.substring(WORD.length()))

@@ -132,8 +132,7 @@ public final class ParagraphExplanations {
 
     /** The features of a linear model or of trees are the reason themselves. */
     private static boolean hasNetwork(Model model) {
-        return ModelImpl.of(model).canBeFineTuned()
-                && ModelImpl.of(model).trees().isEmpty();
+        return ModelImpl.of(model).network().isPresent();
     }
 
     private static Map<Paragraph, String> removalReasons(CleaningResult cleaned) {
@@ -232,9 +231,12 @@ public final class ParagraphExplanations {
         }
         // A network or a second stage scores boilerplate and text from unrelated articles together.
         boolean both = why.output() == 0
-                && (ModelImpl.of(read).trees().isEmpty()
-                        || ModelImpl.of(read).secondTrees().isPresent());
-        boolean several = ModelImpl.of(read).link() == Link.EITHER && why.output() < TAKEN_FOR.size() && !both;
+                && ModelImpl.of(read)
+                        .engine()
+                        .trees()
+                        .map(stages -> stages.second().isPresent())
+                        .orElse(true);
+        boolean several = ModelImpl.of(read).isNews() && why.output() < TAKEN_FOR.size() && !both;
         String takenFor = several ? ", as " + TAKEN_FOR.get(why.output()) : "";
         contributions.append(text, why.strongest(why.reasons().size()), why.score(), why.label() + takenFor);
     }

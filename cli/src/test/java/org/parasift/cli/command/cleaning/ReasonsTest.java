@@ -38,7 +38,7 @@ class ReasonsTest {
         Path model = Files.write(
                 root.resolve("undecided.psm"),
                 ModelOption.bytes(
-                        ModelImpl.of(ParagraphClassifier.builtIn().model()).withTopicModel(undecided)));
+                        ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(undecided)));
 
         assertThat(Run.in(root, STORY, "classify", "-", "-m", model, "--to=text")
                         .out())

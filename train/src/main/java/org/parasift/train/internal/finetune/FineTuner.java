@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.template.PageTuning;
 import org.parasift.io.internal.data.MalformedDataException;
@@ -184,7 +183,7 @@ public final class FineTuner {
                     withUnrelatedPass(
                             tuned, articles, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR_OF_TABLE, leftOut),
                     articles);
-            tuned = NetworkRows.withTaughtSpam(tuned, texts(texts, true), texts(texts, false));
+            tuned = ModelImpl.of(tuned).withTaughtSpam(texts(texts, true), texts(texts, false));
         }
         return hasNetwork(base) ? new SingleTextFit(model, texts).addTo(tuned) : tuned;
     }
@@ -223,7 +222,7 @@ public final class FineTuner {
         Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
         // Labelled story can reverse what a table has taught.
         List<String> story = texts(teaching.stream().flatMap(List::stream).toList(), false);
-        corrected = NetworkRows.withTaughtSpam(corrected, List.of(), story);
+        corrected = ModelImpl.of(corrected).withTaughtSpam(List.of(), story);
         return forPages(
                 withUnrelatedPass(corrected, teaching, fit.leftOut(paragraphs), UnrelatedFit.STORY_FLOOR, leftOut),
                 teaching);
@@ -262,9 +261,8 @@ public final class FineTuner {
         OptionalDouble forText = hasSelectedThresholds()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(model.policy().drop());
-        return NetworkRows.withPageTuning(
-                ModelImpl.of(model).usesMarkup() ? model : model.withBuiltInMarkup(),
-                PageTuning.of(texts(rows, true), texts(rows, false), forText));
+        return ModelImpl.of(ModelImpl.of(model).usesMarkup() ? model : model.withBuiltInMarkup())
+                .withNetworkParts(parts -> parts.plus(PageTuning.of(texts(rows, true), texts(rows, false), forText)));
     }
 
     private static List<String> texts(List<Example> rows, boolean ofSpam) {
@@ -275,7 +273,7 @@ public final class FineTuner {
     }
 
     private static boolean hasNetwork(Model model) {
-        return NetworkRows.networkOf(model).isPresent();
+        return ModelImpl.of(model).network().isPresent();
     }
 
     /** Returns what the labels of an article say about its topic, if anything. */
@@ -308,7 +306,8 @@ public final class FineTuner {
             drop = dropThreshold.orElseGet(() -> StoryThreshold.select(rows, fit, base.policy(), lowest));
             manifest.put(THRESHOLD, Double.toString(drop));
         }
-        Model tuned = ModelImpl.of(model).fineTuned(fitted.tuning()).withManifest(manifest);
+        Model tuned =
+                ModelImpl.of(model).fineTuned(fitted.tuning()).orElseThrow().withManifest(manifest);
         return drop == base.policy().drop() ? tuned : tuned.withDropThreshold(drop);
     }
 

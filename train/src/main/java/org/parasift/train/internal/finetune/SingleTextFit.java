@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.SingleTextModel.Input;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
@@ -75,17 +75,17 @@ final class SingleTextFit {
 
     /** Scores at least one text with a model that has a network, and that was not fitted to these texts. */
     SingleTextFit(Model start, List<Example> texts) {
-        this.dimensions = NetworkRows.networkOf(start).orElseThrow().vectors().size();
+        this.dimensions = ModelImpl.of(start).network().orElseThrow().vectors().size();
         this.maxLength = maxLength(texts);
         long spam = texts.stream().filter(TrainingRow::isSpam).count();
         long story = texts.size() - spam;
         // An earlier regression already reads the model's score, and is the offset of this one.
-        this.trust = NetworkRows.hasSingleTexts(start)
+        this.trust = ModelImpl.of(start).singleTexts().isPresent()
                 ? 0
                 : Math.max(MIN_TRUST, 1 - TRUST_LOST_PER_ROW * Math.min(spam, story));
         Model general = start.withTemplates(SiteTemplates.NONE);
-        ArticleClassifier classifier = ArticleClassifier.of(
-                NetworkRows.withSingleTexts(general, SingleTextModel.untrained(dimensions, maxLength)));
+        ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(general)
+                .withNetworkParts(parts -> parts.plus(SingleTextModel.untrained(dimensions, maxLength))));
         this.rows = Stream.concat(texts.stream(), sampleStory(spam, story)).toList().parallelStream()
                 .map(text -> classifier
                         .score(text.input())
@@ -112,7 +112,7 @@ final class SingleTextFit {
     }
 
     private static double startingLogOdds(Model start, Row row) {
-        return NetworkRows.hasSingleTexts(start)
+        return ModelImpl.of(start).singleTexts().isPresent()
                 ? row.features.logOdds()
                 : row.features.inputs()[INPUTS.indexOf(Input.MODEL_SCORE)];
     }
@@ -163,14 +163,13 @@ final class SingleTextFit {
         for (long key : words.sorted()) {
             byKey.put(key, weights[FIRST_WORD + words.number(key)]);
         }
-        return NetworkRows.withSingleTexts(
-                model,
-                new SingleTextModel(
+        return ModelImpl.of(model)
+                .withNetworkParts(parts -> parts.plus(new SingleTextModel(
                         inputs,
                         SingleTextModel.wordWeights(weights[INTERCEPT], byKey),
                         subwords.tuning(weights),
                         maxLength,
-                        knowsOtherLanguages()));
+                        knowsOtherLanguages())));
     }
 
     /** Returns the weights as the model applies them: the offset counts fully, and the intercept includes the bias. */

@@ -75,7 +75,7 @@ record TopicFit(Model model, String description) {
             if (own >= found + MIN_ARTICLES && 2 * own >= off.size()) {
                 return new TopicFit(
                         ModelImpl.of(base)
-                                .withTopicModel(fit(on, off, tokenizer)
+                                .withNewsTopic(fit(on, off, tokenizer)
                                         .withThreshold(threshold)
                                         .named("your topic")),
                         TopicSetting.LEARNED + " from " + on.size() + " on-topic and " + off.size()

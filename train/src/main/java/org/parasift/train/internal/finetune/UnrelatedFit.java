@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
 import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
@@ -136,7 +136,7 @@ final class UnrelatedFit {
                 || rows.stream().allMatch(row -> row.isSpam == (row.paragraph.logOdds() >= threshold))) {
             return model;
         }
-        SubwordVectors vectors = NetworkRows.networkOf(model).orElseThrow().vectors();
+        SubwordVectors vectors = ModelImpl.of(model).network().orElseThrow().vectors();
         Problem problem = new Problem(vectors.size());
         int clearStory = 0;
         for (Row row : rows) {
@@ -149,7 +149,7 @@ final class UnrelatedFit {
         }
         features(StorySample.PARAGRAPHS, vectors).forEach(story -> problem.add(false, storyFloor - threshold, story));
         features(SpamAnchors.SAMPLE, vectors).forEach(spam -> problem.add(true, SAMPLE_SPAM, spam));
-        return NetworkRows.fineTuned(model, problem.solve());
+        return ModelImpl.of(model).withNetworkParts(parts -> parts.plus(problem.solve()));
     }
 
     private static List<TuningFeatures> features(List<String> paragraphs, SubwordVectors vectors) {

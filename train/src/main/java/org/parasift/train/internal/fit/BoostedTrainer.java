@@ -19,11 +19,10 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.tree.Trees;
-import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.BoostedEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.TermColumns;
-import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.page.Page;
 import org.parasift.features.internal.recipe.FeatureExtractor;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -174,7 +173,7 @@ final class BoostedTrainer {
             Label label = trained.getOutputIDInfo().getOutput(tree % labels.size());
             builder.tree(labels.indexOf(label.getLabel()), renumbered(roots.get(tree), used));
         }
-        return ModelImpl.trees(exported, labels, Link.SOFTMAX, builder.build(), Knowledge.NONE);
+        return ModelImpl.of(BoostedEngine.of(exported, labels, builder.build()));
     }
 
     /** Returns the features that a tree splits on. */

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.classifier.Session;
-import org.parasift.classify.internal.model.LinearModels;
+import org.parasift.classify.internal.model.CommonParts;
+import org.parasift.classify.internal.model.LinearEngine;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Example;
@@ -26,16 +28,15 @@ final class LinearExport {
         int[] kept = IntStream.range(0, all.length)
                 .filter(column -> hasWeight(fitted, column))
                 .toArray();
-        return LinearModels.of(
-                recipe,
-                extracted.rows().labels(),
-                fitted.link(),
+        Knowledge knowledge = extracted.idf().map(Knowledge.NONE::with).orElse(Knowledge.NONE);
+        CommonParts common = new CommonParts(recipe, extracted.rows().labels(), fitted.link(), knowledge);
+        return ModelImpl.of(LinearEngine.of(
+                common,
                 fitted.biases(),
                 kept.length == all.length
                         ? all
                         : Arrays.stream(kept).mapToLong(column -> all[column]).toArray(),
-                i -> fitted.weight(kept[i / count], i % count),
-                extracted.idf().map(idf -> Knowledge.NONE.with(idf)).orElse(Knowledge.NONE));
+                i -> fitted.weight(kept[i / count], i % count)));
     }
 
     private static boolean hasWeight(LinearFit fitted, int column) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -70,7 +70,8 @@ final class TextTuningRoute implements Route {
         Model tuned = tuner.fit(corpus, leftOut::add);
 
         progress.step("cross-validating the fine-tuned model", 2, STEPS);
-        ThresholdChoice thresholds = crossValidate(tuner, split, NetworkRows.hasSingleTexts(tuned), progress);
+        ThresholdChoice thresholds =
+                crossValidate(tuner, split, ModelImpl.of(tuned).singleTexts().isPresent(), progress);
         List<Prediction> ofTuned = thresholds.predictions();
 
         progress.step("training from scratch", 3, STEPS);

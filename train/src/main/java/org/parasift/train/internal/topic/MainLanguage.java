@@ -25,7 +25,7 @@ public final class MainLanguage {
     /** Returns the most frequent language, or {@link LanguageDetector#UNKNOWN} if that of nearly all examples is unknown. */
     public static String of(List<TopicArticle> articles, Model news) {
         ParagraphClassifier classifier =
-                ParagraphClassifier.of(ModelImpl.of(news).withTopicModel(ENGLISH_ONLY));
+                ParagraphClassifier.of(ModelImpl.of(news).withNewsTopic(ENGLISH_ONLY));
         Map<String, Long> counts = articles.stream()
                 .map(article -> language(classifier, article.title() + "\n" + article.text()))
                 .collect(Collectors.groupingBy(language -> language, TreeMap::new, Collectors.counting()));

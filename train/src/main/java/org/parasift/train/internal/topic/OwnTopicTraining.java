@@ -117,7 +117,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         TopicModel topic =
                 TopicTraining.fit(name, stories, language, vectors, seed).withThresholds(threshold(scored, -1), EVEN);
         Model model =
-                ModelImpl.of(base).withManifest(manifest).withTopicModel(topic).withGolden(Fitter.GOLDEN);
+                ModelImpl.of(base).withManifest(manifest).withNewsTopic(topic).withGolden(Fitter.GOLDEN);
         List<String> warnings = new ArrayList<>(languageWarning(topic).stream().toList());
         if (!topic.languages().isEmpty()) {
             warnings.addAll(warnings(scored, onTopic, kept, dropped));
@@ -161,7 +161,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
     private List<Scored> score(
             Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples, String language) {
         TopicModel model = TopicTraining.fit(name, select(stories, split.train(fold)), language, vectors, seed);
-        ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(base).withTopicModel(model));
+        ArticleClassifier classifier = ArticleClassifier.of(ModelImpl.of(base).withNewsTopic(model));
         List<Scored> scored = new ArrayList<>();
         for (TopicExample example : select(examples, split.test(fold))) {
             Topic topic = classifier.score(example.input()).topic().orElseThrow();

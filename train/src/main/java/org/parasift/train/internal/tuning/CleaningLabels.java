@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.parasift.classify.Model;
-import org.parasift.classify.NetworkRows;
+import org.parasift.classify.internal.model.Engine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.train.corpus.Corpus;
@@ -39,14 +39,14 @@ public record CleaningLabels(LabelNames names) {
 
     /** Returns whether a model is one of news, whose two labels are story and spam under any names. */
     public static boolean applyTo(Model model) {
-        boolean hasOneScore = ModelImpl.of(model).canBeFineTuned()
-                || (ModelImpl.of(model).trees().isPresent() && model.labels().size() == 2);
+        Engine engine = ModelImpl.of(model).engine();
+        boolean hasOneScore = engine.canBeFineTuned() || engine.isObsolete();
         return hasOneScore && STANDARD.named(model).labels().get(1).equals(STANDARD.spam());
     }
 
     /** Returns the names that a model has for the standard labels. */
     public static CleaningLabels of(Model model) {
-        return new CleaningLabels(NetworkRows.labelNames(model));
+        return new CleaningLabels(ModelImpl.of(model).labelNames());
     }
 
     /** Returns whether the story's label allows the topic filter. */
@@ -79,7 +79,7 @@ public record CleaningLabels(LabelNames names) {
 
     /** Gives these names to a model that has the standard labels, under any names. */
     public Model named(Model model) {
-        return NetworkRows.withLabelNames(model, names);
+        return ModelImpl.of(model).withLabelNames(names);
     }
 
     public Prediction named(Prediction row) {

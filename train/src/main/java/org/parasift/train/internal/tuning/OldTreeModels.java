@@ -14,10 +14,7 @@ public final class OldTreeModels {
 
     /** Returns why nothing can be learned with a model, if it is an old tree model. */
     public static Optional<String> refusal(Model model) {
-        boolean isOld = ModelImpl.of(model).trees().isPresent()
-                && model.labels().size() == 2
-                && !ModelImpl.of(model).canBeFineTuned();
-        return isOld ? Optional.of(REFUSAL) : Optional.empty();
+        return ModelImpl.of(model).engine().isObsolete() ? Optional.of(REFUSAL) : Optional.empty();
     }
 
     /** Throws an {@link IllegalArgumentException} for an old tree model. */

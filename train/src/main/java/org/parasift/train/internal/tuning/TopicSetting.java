@@ -32,7 +32,7 @@ public final class TopicSetting {
         return keepsFilter(all)
                 ? ModelImpl.of(all)
                         .topicModel()
-                        .<Model>map(ModelImpl.of(fold)::withTopicModel)
+                        .<Model>map(ModelImpl.of(fold)::withNewsTopic)
                         .orElse(fold)
                 : fold;
     }

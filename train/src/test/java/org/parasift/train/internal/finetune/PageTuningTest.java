@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.NetworkRows;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.model.ModelImpl;
@@ -84,7 +83,8 @@ class PageTuningTest {
     void correctionOfAnEarlierReleaseLeavesTheMarkupModelAlone() {
         ModelImpl earlier = ModelImpl.of(ParagraphClassifier.builtIn().model())
                 .keepUnrelated()
-                .fineTuned(ModelImpl.of(taught).fineTuning().orElseThrow());
+                .fineTuned(ModelImpl.of(taught).fineTuning().orElseThrow())
+                .orElseThrow();
 
         assertThat(earlier.usesMarkup()).isFalse();
         assertThat(kept(earlier.withBuiltInMarkup(), NOTICE)).contains(NOTICE).doesNotContain(CREDIT);
@@ -93,8 +93,8 @@ class PageTuningTest {
     @Test
     void onlyTheUsersThresholdAppliesToMarkup() {
         Model byUser = taught.withDropThreshold(1);
-        Model byFineTuning =
-                NetworkRows.withPageTuning(byUser, PageTuning.of(List.of(), List.of(), OptionalDouble.of(1)));
+        Model byFineTuning = ModelImpl.of(byUser)
+                .withNetworkParts(parts -> parts.plus(PageTuning.of(List.of(), List.of(), OptionalDouble.of(1))));
 
         assertThat(kept(byUser, NOTICE)).contains(COMMENT);
         assertThat(kept(byFineTuning, NOTICE)).doesNotContain(COMMENT);

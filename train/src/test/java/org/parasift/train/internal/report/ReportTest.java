@@ -21,7 +21,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.tree.Trees.Node.Leaf;
 import org.parasift.classify.internal.math.tree.Trees.Node.Split;
-import org.parasift.classify.internal.math.weights.Link;
+import org.parasift.classify.internal.model.BoostedEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.recipe.FeatureRecipe;
@@ -341,7 +341,7 @@ class ReportTest {
         Trees trees = Trees.builder(columns, new double[] {0})
                 .tree(0, new Split(columns.indexOf("shape:chars"), 60, true, new Leaf(1, 40), new Leaf(-2, 60)))
                 .build();
-        return ModelImpl.trees(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees, Knowledge.NONE);
+        return ModelImpl.of(BoostedEngine.of(recipe, List.of("on-topic", "spam"), trees));
     }
 
     @Test

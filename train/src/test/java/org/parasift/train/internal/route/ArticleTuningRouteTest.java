@@ -67,7 +67,7 @@ class ArticleTuningRouteTest {
         page.open("treaty", Tokenizer.standard());
         long[] key = {new ArticleWords().count(page, "").key(0)};
         return ModelImpl.of(HandSetNetwork.droppingShortLines(recipe))
-                .withTopicModel(TopicModel.of(-5, key, new double[] {100}, Idf.of(key, new float[] {1}), 0.5, 0.5));
+                .withNewsTopic(TopicModel.of(-5, key, new double[] {100}, Idf.of(key, new float[] {1}), 0.5, 0.5));
     }
 
     /** Has two paragraphs of story, an advertisement that the base model misses, and a short line that it finds. */

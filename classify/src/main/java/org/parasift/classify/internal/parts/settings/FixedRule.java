@@ -1,8 +1,12 @@
 package org.parasift.classify.internal.parts.settings;
 
+import java.io.IOException;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.format.ModelWriter;
 
 /**
  * A hand-set rule that overrides learned scores. A model can switch a rule off,
@@ -50,5 +54,23 @@ public enum FixedRule {
         Set<FixedRule> more = EnumSet.of(this);
         more.addAll(rules);
         return Collections.unmodifiableSet(more);
+    }
+
+    /** Writes the section {@code OMIT}, if any rule is omitted. */
+    public static void writeOmitted(Set<FixedRule> rules, ModelWriter out) throws IOException {
+        if (!rules.isEmpty()) {
+            List<String> names = rules.stream().map(FixedRule::name).sorted().toList();
+            out.section("OMIT", to -> to.writeTexts(names));
+        }
+    }
+
+    /** Reads the section {@code OMIT}; throws {@link IllegalArgumentException} for an unknown rule. */
+    public static Set<FixedRule> readOmitted(ModelContainer file) {
+        Set<FixedRule> rules = EnumSet.noneOf(FixedRule.class);
+        for (String name :
+                file.optional("OMIT", from -> from.readTexts("omitted rules")).orElse(List.of())) {
+            rules.add(FixedRule.valueOf(name));
+        }
+        return Collections.unmodifiableSet(rules);
     }
 }

@@ -80,7 +80,7 @@ public final class SingleParagraphPass implements Pass {
                 OutputLayer.logistic(network.outputLayer().labels()));
         this.english = scorers(model.english());
         this.otherLanguages = model.otherLanguages()
-                .filter(any -> weights.cleansOtherLanguages())
+                .filter(any -> weights.switches().cleansOtherLanguages())
                 .map(this::scorers);
         // One sentence may not tell Spanish from Portuguese, and need not.
         this.identifier = detector.identifier(List.of(new LanguageGroup(model.languages())));

@@ -14,11 +14,6 @@ public interface Scorer {
     /** Returns the number of scores: one per label, or a single one for the second of two labels. */
     int outputs();
 
-    /** Removes the score for the topic, which only the trees of format versions 1 and 2 have. */
-    default Scorer withoutTopicOutput() {
-        return this;
-    }
-
     /** Returns whether the scores, under a link function, come down to one that a {@link Correction} can change. */
     default boolean acceptsCorrection(Link link) {
         return false;

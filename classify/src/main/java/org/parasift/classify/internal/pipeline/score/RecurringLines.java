@@ -1,9 +1,7 @@
-package org.parasift.classify.internal.legacy;
+package org.parasift.classify.internal.pipeline.score;
 
 import java.util.List;
 import org.parasift.classify.Reason;
-import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
-import org.parasift.classify.internal.pipeline.score.ScoredParagraph;
 import org.parasift.features.internal.learned.LineMemory;
 
 /**

@@ -1,0 +1,86 @@
+package org.parasift.classify.internal.model;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.math.weights.LinearWeights;
+import org.parasift.classify.internal.math.weights.WeightChanges;
+import org.parasift.classify.internal.pipeline.score.LinearScorer;
+
+/** A general text classifier with one weight per feature and label. */
+public final class LinearEngine extends Engine {
+    private final LinearWeights weights;
+
+    private LinearEngine(CommonParts common, LinearScorer scorer) {
+        super(common, scorer);
+        common.requireScoresToChoose(scorer);
+        this.weights = scorer.weights();
+    }
+
+    private static LinearEngine of(CommonParts common, LinearWeights weights) {
+        return new LinearEngine(
+                common,
+                new LinearScorer(common.knowledge().idf().map(weights::sharing).orElse(weights)));
+    }
+
+    /**
+     * Creates an engine whose probabilities are the link applied to {@code bias + sum of value * weight}. Weights are stored in
+     * single precision.
+     *
+     * @param bias one intercept per label
+     * @param keys distinct feature keys, in any order
+     * @param weights returns the weight at index {@code feature * labels + label}; it is not retained
+     * @throws IllegalArgumentException if the sizes do not match, a key is repeated or a weight is not finite
+     */
+    public static LinearEngine of(CommonParts common, double[] bias, long[] keys, IntToDoubleFunction weights) {
+        if (common.labels().size() != 2) {
+            return of(common, LinearWeights.sorted(bias, keys, weights));
+        }
+        // Two labels are usually stored as one column of differences, so the array is small.
+        double[] all = IntStream.range(0, Math.multiplyExact(keys.length, 2))
+                .mapToDouble(weights)
+                .toArray();
+        return of(common, WeightChanges.ofTwo(common.link(), bias, keys, all));
+    }
+
+    public static LinearEngine read(ModelContainer file, CommonParts common) {
+        return file.required(
+                "LINR",
+                from -> of(
+                        common.withLink(CommonParts.readLink(from)),
+                        WeightSections.readWeights(from, common.knowledge().idf())));
+    }
+
+    @Override
+    protected void writeScorer(ModelWriter out) throws IOException {
+        out.section("LINR", to -> {
+            to.writeByte(common().link().ordinal());
+            WeightSections.writeWeights(weights, common().knowledge().idf(), true, to);
+        });
+    }
+
+    @Override
+    public Optional<LinearWeights> featureWeights() {
+        return Optional.of(weights);
+    }
+
+    @Override
+    public String description() {
+        return "linear, " + weights.rows() + " features";
+    }
+
+    @Override
+    public Engine with(CommonParts other) {
+        return of(other, weights);
+    }
+
+    @Override
+    public Engine compact(int mostFeatures) {
+        LinearWeights small = WeightChanges.compact(weights, mostFeatures);
+        return of(common().withKnowledge(WeightChanges.only(small, common().knowledge())), small);
+    }
+}

@@ -1,0 +1,32 @@
+package org.parasift.cli;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.model.file.ModelSections;
+
+/** Keeps the code for old tree models apart, so that nobody has to read it to understand the rest. */
+@Tag("slow")
+class OldTreesArchitectureTest {
+    private static final String OLD_TREES = "org.parasift.classify.internal.legacy..";
+
+    @Test
+    void onlyTheFileReaderNamesOldTrees() {
+        JavaClasses classes = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("org.parasift");
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(OLD_TREES)
+                .and()
+                .doNotBelongToAnyOf(ModelSections.class)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(OLD_TREES)
+                .check(classes);
+    }
+}
