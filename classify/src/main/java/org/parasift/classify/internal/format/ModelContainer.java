@@ -5,9 +5,8 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.internal.parts.settings.FixedRule;
 
 /** Reads and writes the header, tagged sections and checksum that all kinds of model share. */
 public final class ModelContainer {
@@ -37,6 +35,7 @@ public final class ModelContainer {
     public static final int HEAD_LENGTH = MAGIC.length + Integer.BYTES + TAG_LENGTH;
 
     private final Map<String, ModelReader> sections = new HashMap<>();
+    private final Set<String> unread = new LinkedHashSet<>();
 
     /** Splits a file into its sections, which must appear in the order of the given tags. */
     public ModelContainer(ModelReader in, List<String> tags) {
@@ -57,6 +56,7 @@ public final class ModelContainer {
                         + (place < 0 ? "is unknown to this version" : "is repeated or out of order"));
             }
             at = place;
+            unread.add(name);
             sections.put(name, in.slice(in.readInt("size of section " + name), "section " + name));
         }
     }
@@ -134,26 +134,13 @@ public final class ModelContainer {
         }
     }
 
-    /** Writes the section {@code OMIT}, if any rule is omitted. */
-    public static void writeOmitted(Set<FixedRule> rules, ModelWriter out) throws IOException {
-        if (!rules.isEmpty()) {
-            List<String> names = rules.stream().map(FixedRule::name).sorted().toList();
-            out.section("OMIT", to -> to.writeTexts(names));
-        }
-    }
-
-    /** Reads the section {@code OMIT}; throws {@link IllegalArgumentException} for an unknown rule. */
-    public Set<FixedRule> omitted() {
-        Set<FixedRule> rules = EnumSet.noneOf(FixedRule.class);
-        for (String name :
-                optional("OMIT", from -> from.readTexts("omitted rules")).orElse(List.of())) {
-            rules.add(FixedRule.valueOf(name));
-        }
-        return Collections.unmodifiableSet(rules);
-    }
-
     public static SortedMap<String, String> readManifest(ModelReader from) {
         return from.readMap(8, "manifest", () -> from.readText("manifest key"), () -> from.readText("manifest value"));
+    }
+
+    /** Returns the tag of the first section that has not been read. */
+    public Optional<String> firstUnread() {
+        return unread.stream().findFirst();
     }
 
     public boolean has(String tag) {
@@ -170,6 +157,7 @@ public final class ModelContainer {
         if (from == null) {
             throw new ModelFormatException("section " + tag + " is missing");
         }
+        unread.remove(tag);
         T read = reader.apply(from);
         from.end("section " + tag);
         return read;

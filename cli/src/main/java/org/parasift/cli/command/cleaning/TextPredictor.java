@@ -9,7 +9,6 @@ import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.Session;
-import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
@@ -83,7 +82,7 @@ sealed interface TextPredictor {
 
         @Override
         public boolean findsBoilerplate() {
-            return ModelImpl.of(classifier.model()).link() == Link.EITHER;
+            return ModelImpl.of(classifier.model()).isNews();
         }
 
         @Override
