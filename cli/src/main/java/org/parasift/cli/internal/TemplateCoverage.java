@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.cli.output.Console;
 import org.parasift.io.internal.template.SiteMatches;
 import org.parasift.io.internal.template.TemplateSites;
@@ -36,7 +37,7 @@ public final class TemplateCoverage {
     public void check(Corpus corpus, Console console) {
         Example.byArticle(corpus.examples())
                 .values()
-                .forEach(rows -> add(rows.get(0).templateSiteSupplier()));
+                .forEach(rows -> add(ArticleContext.of(rows.get(0).input()).templateSite()));
         warn(console);
     }
 

@@ -8,17 +8,21 @@ import java.util.stream.Collectors;
 import org.parasift.classify.ArticleInput;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.text.site.ArticleSite;
+import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.data.Site;
 import org.parasift.text.Article;
 
 /**
  * A labelled paragraph, with its whole article for context. A standalone text is an article of one paragraph.
  *
+ * @param article the whole article
  * @param paragraph the paragraph index
  * @param label may be empty only if {@code sure} is {@link Sure#NO}
  * @param kind a finer class, or an empty string
+ * @param sure how certain the label is
  * @param site the article's site, or an empty string
  * @param line the 1-based line where the row begins, or 0 if it is a whole file
+ * @param metadata further fields of the row
  */
 public record Example(
         Article article,
@@ -34,24 +38,47 @@ public record Example(
      *
      * @param title the article's title, or an empty string
      * @param site the site that fields such as {@code url} imply, or an empty string. If templates may also name the
-     *     article's {@linkplain Site#literal literal site}, that follows after the character U+001F. {@link
-     *     Example#input} accepts both forms, and {@link Example#templateSite} returns only the first name.
+     *     host of a web archive or redirector, that follows after the character U+001F.
      * @param accepted whether the label is a model's suggestion that the user accepted in bulk
      */
     public record Metadata(String title, String site, boolean accepted) {
+        /** No title and no site. */
         public static final Metadata NONE = new Metadata("", "");
 
-        /** Creates the metadata of a label that is not an accepted suggestion. */
+        /**
+         * Creates the metadata of a label that is not an accepted suggestion.
+         *
+         * @param title the article's title, or an empty string
+         * @param site the implied site, or an empty string
+         */
         public Metadata(String title, String site) {
             this(title, site, false);
         }
 
-        /** Returns a copy with another origin of the label. */
+        /**
+         * Returns a copy with another origin of the label.
+         *
+         * @param isAccepted whether the label is an accepted suggestion
+         * @return the copy
+         */
         public Metadata accepted(boolean isAccepted) {
             return isAccepted == accepted ? this : new Metadata(title, site, isAccepted);
         }
     }
 
+    /**
+     * Checks the row.
+     *
+     * @param article the whole article
+     * @param paragraph the paragraph index
+     * @param label the label
+     * @param kind a finer class, or an empty string
+     * @param sure how certain the label is
+     * @param site the article's site, or an empty string
+     * @param line the line of the row, or 0
+     * @param metadata further fields
+     * @throws IllegalArgumentException if the article has no such paragraph, or a row that counts has no label
+     */
     public Example {
         if (paragraph < 0 || paragraph >= article.paragraphs().size()) {
             throw new IllegalArgumentException("paragraph " + paragraph + " of article " + article.id());
@@ -61,65 +88,116 @@ public record Example(
         }
     }
 
-    /** Creates a row without metadata. */
+    /**
+     * Creates a row without metadata.
+     *
+     * @param article the whole article
+     * @param paragraph the paragraph index
+     * @param label the label
+     * @param kind a finer class, or an empty string
+     * @param sure how certain the label is
+     * @param site the article's site, or an empty string
+     * @param line the line of the row, or 0
+     */
     public Example(Article article, int paragraph, String label, String kind, Sure sure, String site, long line) {
         this(article, paragraph, label, kind, sure, site, line, Metadata.NONE);
     }
 
-    /** Creates a certain row that is an article of its own. */
+    /**
+     * Creates a certain row that is an article of its own.
+     *
+     * @param id the ID of the text
+     * @param text the text
+     * @param label its label
+     * @param site its site, or an empty string
+     * @return the row
+     */
     public static Example ofText(String id, String text, String label, String site) {
         return new Example(Article.of(id, List.of(text)), 0, label, "", Sure.YES, site, 0);
     }
 
-    /** Returns the article with its site and title, as cleaning passes them to a classifier. */
+    /** {@return the article with its site and title, as cleaning passes them to a classifier} */
     public ArticleInput input() {
         return ArticleContext.of(article).withSite(templateSiteSupplier()).withTitle(metadata::title);
     }
 
     /** Returns the site whose templates apply: that of the site column, or else the one that cleaning would find. */
-    public String templateSite() {
+    private String templateSite() {
         return site.isEmpty() ? ArticleSite.parse(metadata.site).get() : Site.of(Map.of("site", site), "", "");
     }
 
     /** Supplies {@link #templateSite}, and also selects the templates for the web archive or redirector that the row names. */
-    public Supplier<String> templateSiteSupplier() {
+    private Supplier<String> templateSiteSupplier() {
         return site.isEmpty() ? ArticleSite.parse(metadata.site) : new ArticleSite(this::templateSite, () -> site);
     }
 
-    /** Returns a copy with another label, kind and certainty. */
+    /**
+     * Returns a copy with another label, kind and certainty.
+     *
+     * @param otherLabel the label
+     * @param otherKind the kind
+     * @param otherSure the certainty
+     * @return the copy
+     */
     public Example labelled(String otherLabel, String otherKind, Sure otherSure) {
         boolean same = label.equals(otherLabel) && kind.equals(otherKind) && sure == otherSure;
         return same ? this : new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line, metadata);
     }
 
-    /** Returns a copy with other metadata. */
+    /**
+     * Returns a copy with other metadata.
+     *
+     * @param other the metadata
+     * @return the copy
+     */
     public Example with(Metadata other) {
         return new Example(article, paragraph, label, kind, sure, site, line, other);
     }
 
-    /** Returns a copy with another site. */
+    /**
+     * Returns a copy with another site.
+     *
+     * @param otherSite the site
+     * @return the copy
+     */
     public Example at(String otherSite) {
         return new Example(article, paragraph, label, kind, sure, otherSite, line, metadata);
     }
 
-    /** Returns a copy that refers to another version of the article. */
+    /**
+     * Returns a copy that refers to another version of the article.
+     *
+     * @param other the article, which must have this paragraph
+     * @return the copy
+     */
     public Example in(Article other) {
         return new Example(other, paragraph, label, kind, sure, site, line, metadata);
     }
 
-    /** Groups rows by article ID, preserving their order. */
+    /**
+     * Groups rows by article ID, preserving their order.
+     *
+     * @param rows the rows
+     * @return the rows of each article
+     */
     public static Map<String, List<Example>> byArticle(List<Example> rows) {
         return rows.stream()
                 .collect(Collectors.groupingBy(row -> row.article().id(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Returns whether this row is trained on and scored. */
+    /** {@return whether this row is trained on and scored} */
     public boolean counts() {
         return sure != Sure.NO;
     }
 
-    /** Returns the paragraph's text. */
+    /** {@return the paragraph's text} */
     public String text() {
         return article.text(paragraph);
+    }
+
+    /** Returns the article's ID, the paragraph, the label and the start of the text: {@code a1:2 spam 'Read more'}. */
+    @Override
+    public String toString() {
+        return article.id() + ":" + paragraph + " " + label + " " + MalformedDataException.quote(text());
     }
 }

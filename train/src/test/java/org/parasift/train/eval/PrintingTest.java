@@ -71,6 +71,7 @@ class PrintingTest {
     void aCorpusAndItsFoldsAreSummarized() {
         assertThat(CORPUS).hasToString("news.csv: 4 texts (sport 3, business 1)");
         assertThat(Split.byText(CORPUS, 2, 1)).hasToString("2 folds by text; rows per fold: 2, 2");
+        assertThat(CORPUS.examples().get(1)).hasToString("2:0 sport 'A late goal'");
     }
 
     @Test

@@ -121,7 +121,7 @@ public final class ArticleContext implements ArticleInput {
     }
 
     /** Returns the names under which the article finds its templates. */
-    ArticleSite templateSite() {
+    public ArticleSite templateSite() {
         ArticleSite named = ArticleSite.of(templateSite);
         return page == null ? named : named.orPage(page.metadata().url());
     }
