@@ -44,7 +44,8 @@ public final class ModelContainer {
             String name = readTag(in);
             int place = tags.indexOf(name);
             if (place < 0 && name.equals("MRK1")) {
-                throw new ModelFormatException("this is a markup model (use --markup-model)");
+                throw new ModelFormatException(
+                        "this is a markup model (use it with --markup-model, or with Markup.read in Java)");
             }
             if (place < 0 && name.equals(MULTI_LABEL)) {
                 throw new ModelFormatException(
