@@ -13,9 +13,6 @@ import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
 import org.parasift.features.internal.family.FeatureFamily;
-import org.parasift.features.internal.family.ShapeColumns;
-import org.parasift.features.internal.family.SparseFamily;
-import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RowInContext;
@@ -89,11 +86,7 @@ sealed interface TextPredictor {
         public boolean usesContext() {
             return findsBoilerplate()
                     || manifest().containsKey(TrainedOn.SKETCHES)
-                    || !classifier.model().recipe().families().stream().allMatch(SingleLabel::needsOnlyText);
-        }
-
-        private static boolean needsOnlyText(FeatureFamily family) {
-            return family instanceof SparseFamily || family instanceof VectorColumns || family instanceof ShapeColumns;
+                    || classifier.model().recipe().families().stream().anyMatch(FeatureFamily::usesContext);
         }
 
         @Override

@@ -10,4 +10,9 @@ package org.parasift.features.internal.family;
 public interface FeatureFamily {
     /** {@return the line that represents this family in a recipe} */
     String line();
+
+    /** {@return whether a prediction should see the paragraph's article, rather than the text alone} */
+    default boolean usesContext() {
+        return true;
+    }
 }

@@ -23,6 +23,11 @@ public record ShapeColumns() implements DenseFamily {
     }
 
     @Override
+    public boolean usesContext() {
+        return false;
+    }
+
+    @Override
     public List<Column> columns() {
         return COLUMNS;
     }

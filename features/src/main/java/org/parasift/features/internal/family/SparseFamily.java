@@ -11,6 +11,11 @@ import org.parasift.features.internal.sparse.Weighting;
  * Weighting}.
  */
 public interface SparseFamily extends FeatureFamily {
+    @Override
+    default boolean usesContext() {
+        return false;
+    }
+
     /**
      * Adds 1 to a feature for each of its occurrences in a paragraph.
      *

@@ -46,6 +46,11 @@ public record VectorColumns(VectorTable table, double scale, boolean signed) imp
     }
 
     @Override
+    public boolean usesContext() {
+        return false;
+    }
+
+    @Override
     public List<Column> columns() {
         int dimensions = table.dimensions();
         return (signed ? List.of("") : List.of("+", "-"))
