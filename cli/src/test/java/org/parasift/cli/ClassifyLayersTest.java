@@ -1,0 +1,91 @@
+package org.parasift.cli;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.DuplicateFinder;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.TemplateLearner;
+
+/** Holds the layers of {@code classify}, which {@code docs/internals/architecture.md} describes. */
+@AnalyzeClasses(packages = "org.parasift.classify", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("slow")
+@ArchTag("ci")
+class ClassifyLayersTest {
+    private static final String INTERNAL = "org.parasift.classify.internal.";
+
+    /** From the top down. Old trees implement a kind of model, and the file reader selects them. */
+    private static final List<String> LAYERS = List.of(
+            "cleaning..",
+            "classifier..",
+            "model.file..",
+            "legacy..",
+            "model",
+            "pipeline..",
+            "parts..",
+            "format..",
+            "math..",
+            "text..",
+            "file..");
+
+    @ArchTest
+    static final ArchRule everyInternalClassIsInALayer =
+            classes().that().resideInAPackage(INTERNAL + ".").should().resideInAnyPackage(qualified(LAYERS));
+
+    @ArchTest
+    static final ArchRule layersDependDownwardsOnly = downwardsOnly(LAYERS);
+
+    @ArchTest
+    static final ArchRule thePipelineDependsDownwardsOnly = downwardsOnly(
+            List.of("pipeline", "pipeline.pass", "pipeline.safeguard", "pipeline.unit", "pipeline.score"));
+
+    /** The layers share the value types of the API, such as {@code Verdict}, but never call back into its entry points. */
+    @ArchTest
+    static final ArchRule noLayerUsesAnEntryPoint = noClasses()
+            .that()
+            .resideInAPackage(INTERNAL + ".")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(
+                    ArticleCleaner.class,
+                    ParagraphClassifier.class,
+                    MultiLabelClassifier.class,
+                    ModelFile.class,
+                    TemplateLearner.class,
+                    DuplicateFinder.class);
+
+    @ArchTest
+    static final ArchRule mathKnowsNeitherTextNorFiles = noClasses()
+            .that()
+            .resideInAPackage(INTERNAL + "math..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(qualified(List.of("text..", "file..")));
+
+    /** Forbids each package to use those before it. */
+    private static ArchRule downwardsOnly(List<String> packages) {
+        return CompositeArchRule.of(IntStream.range(1, packages.size())
+                .mapToObj(i -> noClasses()
+                        .that()
+                        .resideInAPackage(INTERNAL + packages.get(i))
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(qualified(packages.subList(0, i))))
+                .toList());
+    }
+
+    private static String[] qualified(List<String> packages) {
+        return packages.stream().map(name -> INTERNAL + name).toArray(String[]::new);
+    }
+}
