@@ -189,7 +189,8 @@ class FormatsTest {
         assertThat(run.lines()[2]).startsWith("http://a.example/2,,,,,,ERROR,");
         assertThat(run.err())
                 .contains(
-                        "c.wet: http://a.example/2: a wrong length (more than the 77 promised bytes)",
+                        "c.wet: http://a.example/2: a wrong length",
+                        "(no record begins after the 77 promised bytes)",
                         "the rest of the file was not read",
                         "2 records read, 1 failed");
     }

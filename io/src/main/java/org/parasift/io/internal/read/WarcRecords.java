@@ -1,6 +1,7 @@
 package org.parasift.io.internal.read;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,8 +92,7 @@ final class WarcRecords {
                 return null;
             }
             long start = in.getCount();
-            WarcParser parser = new WarcParser();
-            parser.setLenient(true); // accepts bare line feeds, and control characters in values
+            WarcParser parser = newParser();
             if (!parseHeader(parser)) {
                 return end(parser.headers(), NO_RECORD + start + IoMessages.REST_UNREAD);
             }
@@ -107,6 +107,12 @@ final class WarcRecords {
     /** Returns whether the last entry was an error that damaged the file. */
     boolean isDamaged() {
         return damaged;
+    }
+
+    private static WarcParser newParser() {
+        WarcParser parser = new WarcParser();
+        parser.setLenient(true); // accepts bare line feeds, and control characters in values
+        return parser;
     }
 
     private boolean parseHeader(WarcParser parser) throws IOException {
@@ -146,31 +152,39 @@ final class WarcRecords {
         if (found < length) {
             return end(header, "cut off (" + found + " of " + length + " promised bytes)");
         }
-        if (!isAtRecordEnd(isArc)) {
-            return end(header, "a wrong length (more than the " + length + " promised bytes)" + IoMessages.REST_UNREAD);
+        if (!isAtRecordEnd(isArc, block)) {
+            String cause = "a wrong length or a damaged next record (no record begins after the " + length
+                    + " promised bytes)";
+            return end(header, cause + IoMessages.REST_UNREAD);
         }
         return new Entry(header, block, oversized ? RecordOptions.tooLarge(largest) : "");
     }
 
-    /** Reads on to the next record, which also verifies the checksum of a gzip member that ends with this one. */
-    private boolean isAtRecordEnd(boolean isArc) throws IOException {
+    /**
+     * Returns whether the framing confirms the end of a block: after any padding, the file or a gzip member ends, or another
+     * record begins. A blank line is no evidence, because pages have them too. Reading on also verifies the checksum of a
+     * member that ends here.
+     */
+    private boolean isAtRecordEnd(boolean isArc, byte[] block) throws IOException {
         long end = in.getCount();
-        boolean separated = true;
+        long stray = Long.MAX_VALUE; // the first byte that belongs to no record
         try {
-            int lines = skipPadding();
-            if (peek() >= 0 && !isArc && !isAtVersion()) {
-                separated = lines > 1;
-                pending = NO_RECORD + in.getCount();
-                // A damaged member may decompress to more than its record, so its checksum is further on.
-                IOUtils.skip(in, MAX_HEADER);
+            boolean beginsLine = skipPadding() > 0 || block.length == 0 || block[block.length - 1] == '\n';
+            // Only the line break shows where the URL of an ARC header begins.
+            if (isAtVersionOrEnd() || (isArc && beginsLine && isAtArcHeader())) {
+                return true;
             }
+            stray = in.getCount();
+            // A damaged member may decompress to anything, and only its checksum further on shows that.
+            IOUtils.skip(in, MAX_HEADER);
+            return false;
         } catch (DamagedException e) {
             if (e.intact() < end) {
                 throw e;
             }
             pending = String.valueOf(e.getMessage());
+            return e.intact() <= stray;
         }
-        return separated;
     }
 
     private Entry end(MessageHeaders header, String reason) {
@@ -195,10 +209,27 @@ final class WarcRecords {
         return next;
     }
 
-    private boolean isAtVersion() throws IOException {
+    /** Returns whether a WARC header follows, as far as the file goes. */
+    private boolean isAtVersionOrEnd() throws IOException {
         in.mark(VERSION.length);
         byte[] next = in.readNBytes(VERSION.length);
         in.reset();
-        return Arrays.equals(next, VERSION);
+        return Arrays.equals(next, Arrays.copyOf(VERSION, next.length));
+    }
+
+    /** Returns whether the next line is an ARC header. It waits for no input beyond that line. */
+    private boolean isAtArcHeader() throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        in.mark(MAX_HEADER);
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            line.write(next);
+            if (next == '\n' || line.size() == MAX_HEADER) {
+                break;
+            }
+        }
+        in.reset();
+        WarcParser parser = newParser();
+        parser.parse(ByteBuffer.wrap(line.toByteArray()));
+        return parser.isFinished();
     }
 }

@@ -7,11 +7,13 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
@@ -155,11 +157,69 @@ class WarcDocumentsTest {
         }
     }
 
+    /** The page has a blank line, which looks like the end of a record. A length may be off by whitespace. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPageWithAWrongLengthIsNeverReadInPart(boolean isArc) throws IOException {
+        String block = "HTTP/1.1 200 OK\r\n\r\n<html><p>One.</p>\r\n\r\n<p>Two.</p></html>";
+        String gap = isArc ? "\n" : "\r\n\r\n";
+        IntFunction<String> record = length -> (isArc
+                        ? "http://a.example/ 192.0.2.1 20260101000000 text/html " + length + "\n"
+                        : "WARC/1.0\r\nWARC-Target-URI: http://a.example/\r\nContent-Length: " + length + gap)
+                + block
+                + gap;
+        String intact = record.apply(block.length());
+        String page = read(bytes(intact)).get(0);
+        assertThat(page).contains("One.", "Two.");
+        for (int length = 1; length < block.length() + intact.length() - gap.length(); length++) {
+            List<String> texts = read(bytes(intact + record.apply(length) + intact));
+            if (length >= block.length() && length <= block.length() + gap.length()) {
+                assertThat(texts).as("length %d", length).containsExactly(page, page, page);
+            } else {
+                assertThat(texts).as("length %d", length).hasSize(2).startsWith(page);
+                assertThat(texts.get(1)).contains(" failed: ", "a wrong length", UNREAD);
+            }
+        }
+    }
+
+    @Test
+    void laterDamageToTheCompressionDoesNotConfirmAWrongLength() throws IOException {
+        String text = new String(LAST, StandardCharsets.UTF_8);
+        byte[] lying = gzip(bytes(text.replaceFirst("Content-Length: \\d+", "Content-Length: 70")));
+        InputStream crawl = new ByteArrayInputStream(concat(lying, Arrays.copyOf(gzip(LAST), 30)));
+        try (WarcDocuments documents = open(Decompression.open(crawl, "c.warc.gz", 200))) {
+            assertThat(texts(documents)).singleElement().asString().contains("failed: a wrong length");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "WARC/1.0\r\nContent-Length: 26\r\n\r\n%s\r\n\r\nWARC/",
+                "http://a.example/ 192.0.2.1 20260101000000 text/html 26\n%s\nhttp://b.example/ 192.0.2.1 20260101000000 text/html 26\n"
+            })
+    void aPageIsReturnedOnceTheNextRecordBegins(String start) throws IOException {
+        InputStream silent = new InputStream() {
+            @Override
+            public int read() {
+                throw new AssertionError("waited for the next page");
+            }
+
+            @Override
+            public int read(byte[] into, int from, int length) {
+                return read();
+            }
+        };
+        byte[] arrived = bytes(start.replace("%s", "HTTP/1.1 200 OK\n\n<html>One"));
+        try (WarcDocuments documents = open(new SequenceInputStream(new ByteArrayInputStream(arrived), silent))) {
+            assertThat(documents.next()).isInstanceOf(InputDocument.Text.class);
+        }
+    }
+
     @Test
     void aMalformedHeaderEndsTheFileWithItsOffset() throws IOException {
         String failure = "c failed: no valid record header at byte " + LAST.length + UNREAD;
         for (String header : List.of(
-                "garbage\nand more\n",
                 "WARC/1.0\r\nWARC-Type response\r\n",
                 "WARC/1.0\r\nX: " + "x".repeat(2 << 20) + "\r\nContent-Length: 0\r\n\r\n")) {
             assertThat(read(LAST, bytes(header), LAST)).containsExactly("last: The last page.", failure);
