@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Jackson finds the values; this class loops over the lines between them. ObjectReader.readValues cannot do both. With
  * Jackson 2.23.1, after the line {"text":"Cut off or {"text": its iterator only throws, and returns none of the intact
  * lines that follow. It also keeps no bytes, which restore needs.
+ *
+ * A syntax error has one rule, in isBrokenLine. Damage costs only its line if the record before it filled one line, or if
+ * the value does not span lines. The second test is for the first line of a file. All other damage ends the file.
  */
 
 /**
@@ -162,13 +165,18 @@ final class JsonSequence {
                 object.nextValue();
                 take(object.skipValue(), object.isPastFirstLine());
             } catch (JsonProcessingException e) {
-                if ((!onePerLine || !head.isEmpty()) && object.spansLines()) {
-                    takeRest(object.describe(e, pieceLine), stalled);
-                } else {
+                if (isBrokenLine(object, onePerLine)) {
                     takeLine();
+                } else {
+                    takeRest(object.describe(e, pieceLine), stalled);
                 }
             }
         }
+    }
+
+    /** Returns whether damage costs only its line. An oversized value has left the window, so its lines cannot be read again. */
+    private boolean isBrokenLine(JsonTokens value, boolean followsLines) {
+        return (followsLines && head.isEmpty()) || !value.spansLines();
     }
 
     /** Returns whether the window holds one unclosed line whose writer is waiting for an answer. */
@@ -200,12 +208,13 @@ final class JsonSequence {
             }
         } catch (JsonProcessingException e) {
             if (hasObjects) {
-                return takeDamaged(elements, elements.describe(e, arrayLine), stalled);
+                takeDamaged(elements, elements.describe(e, arrayLine), stalled);
+                return true;
             }
         }
         closeArray(elements);
         isInArray = false;
-        takeLine(); // such as [1, 2] or [INFO] Done
+        takeLine(); // a line such as [1, 2] or [INFO] Done is one failure, not one per element
         return true;
     }
 
@@ -219,27 +228,18 @@ final class JsonSequence {
         pieceLine = line;
     }
 
-    /** Takes what is left of a damaged array. Returns false if it only lacks its closing bracket. */
-    private boolean takeDamaged(JsonTokens elements, String error, BooleanSupplier stalled) throws IOException {
+    /** Takes what is left of a damaged array, or of its line. */
+    private void takeDamaged(JsonTokens elements, String error, BooleanSupplier stalled) throws IOException {
         closeArray(elements);
-        if (head.isEmpty()) {
-            if (!passBetween()) {
-                notices.add("unclosed array; the file may be cut off", name);
-                return false;
-            }
-            pieceLine = line;
-            if (arrayFollowsLines && between.toString().endsWith("\n") && startsWith("{")) {
-                notices.add("unclosed array among JSON Lines; the line may be cut off", name + ":" + arrayLine);
-                return false;
-            }
-        }
-        if (elements.spansLines() || line > arrayLine) {
-            takeRest(error, stalled);
-        } else {
+        if (isBrokenLine(elements, arrayFollowsLines)) {
             takeLine();
             problem = error + IoMessages.LINE_UNREAD;
+            return;
         }
-        return true;
+        if (head.isEmpty() && passBetween()) {
+            pieceLine = line;
+        }
+        takeRest(error, stalled);
     }
 
     private void closeArray(JsonTokens elements) throws IOException {
