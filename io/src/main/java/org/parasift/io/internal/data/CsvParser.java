@@ -15,7 +15,8 @@ import org.parasift.io.internal.data.DelimitedRow.Cell;
 
 /**
  * Parses a table with Commons CSV, which reads each byte as one ISO 8859-1 character. Quoting follows RFC 4180 until a row
- * can be read only with {@code \"} for a quote, as Spark and R write it. Not thread-safe.
+ * can be read only with {@code \"} for a quote, as Spark and R write it. A plain list, which has one column and was
+ * written without quoting, may also have lines such as {@code "Go," he said.} Not thread-safe.
  *
  * <p>Three options of Commons CSV 1.14.1 stay off because they corrupt text: {@code trailingData} drops quotation marks,
  * {@code lenientEof} swallows the rows after an unclosed quote, and {@code escape} puts a line break into {@code C:\new}.
@@ -27,8 +28,10 @@ final class CsvParser implements RowParser {
     private final ByteWindow window;
     private final char delimiter;
     private final int columns;
+    private final boolean mayBeList;
     private final long largest;
     private boolean backslashes;
+    private boolean quoting = true;
     private @Nullable Iterator<CSVRecord> records;
 
     /** Whether Commons CSV has seen the end of the input. */
@@ -42,24 +45,45 @@ final class CsvParser implements RowParser {
      *
      * @param separator the byte between values, or 0 for a single column
      * @param columns the number of columns, or 0 if it is not known
+     * @param mayBeList whether the table has one column and no sign that all its values are quoted
      * @param largest the maximum size of a row in bytes
      */
-    CsvParser(ByteWindow window, char separator, int columns, long largest) {
+    CsvParser(ByteWindow window, char separator, int columns, boolean mayBeList, long largest) {
         this.window = window;
         this.delimiter = separator == 0 ? NO_DELIMITER : separator;
         this.columns = columns;
+        this.mayBeList = mayBeList;
         this.largest = largest;
     }
 
     @Override
     public @Nullable DelimitedRow next(long line) throws IOException {
         try {
-            Parsed row = parseInEitherDialect();
+            Parsed row = mayBeList ? parseInList() : parseInEitherDialect();
             return row == null ? null : DelimitedRow.take(window, row.length, row.cells, backslashes);
         } catch (RowTooLarge e) {
             return new OversizedRow(window, largest).skipCsv(delimiter, backslashes, line);
         } catch (CSVException e) {
             throw exhausted ? RowParser.unclosedQuote(line) : RowParser.textAfterQuote(line);
+        }
+    }
+
+    /** A quote that is still open at the end stays an error, because the file may be cut off inside a value. */
+    private @Nullable Parsed parseInList() throws IOException {
+        boolean hadBackslashes = backslashes;
+        try {
+            return parseInEitherDialect();
+        } catch (CSVException notQuoted) {
+            if (exhausted) {
+                throw notQuoted;
+            }
+        }
+        quoting = false;
+        try {
+            return parseAgain(hadBackslashes);
+        } finally {
+            quoting = true;
+            records = null;
         }
     }
 
@@ -112,6 +136,7 @@ final class CsvParser implements RowParser {
         return CSVFormat.RFC4180
                 .builder()
                 .setDelimiter(delimiter)
+                .setQuote(quoting ? Character.valueOf('"') : null)
                 .setIgnoreSurroundingSpaces(true)
                 .get()
                 .parse(new Input())
@@ -129,7 +154,7 @@ final class CsvParser implements RowParser {
             while (!endsValue(first) && Character.isWhitespace(window.peek(first))) {
                 first++;
             }
-            boolean quoted = window.peek(first) == '"';
+            boolean quoted = quoting && window.peek(first) == '"';
             int last = first + value.length() + (quoted ? 1 + quotes(value) : 0);
             end = last;
             while (!endsValue(end)) {

@@ -89,6 +89,15 @@ final class DelimitedRow {
         return cells.get(index).quoted;
     }
 
+    /** Returns whether the first value begins with a quote that does not enclose it. */
+    boolean beginsWithLiteralQuote() {
+        int first = 0;
+        while (first < length && Character.isWhitespace(bytes[first])) {
+            first++;
+        }
+        return first < length && bytes[first] == '"' && !isQuoted(0);
+    }
+
     /** Returns whether a value contains only spaces and tabs. */
     boolean isBlank(int index) {
         Cell cell = cells.get(index);

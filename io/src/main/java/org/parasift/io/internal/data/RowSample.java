@@ -47,7 +47,7 @@ final class RowSample {
     private RowParser newParser() {
         return separator == '\t'
                 ? new TsvParser(window, 0, true, Integer.MAX_VALUE)
-                : new CsvParser(window, separator, 0, Integer.MAX_VALUE);
+                : new CsvParser(window, separator, 0, false, Integer.MAX_VALUE);
     }
 
     /** Returns the next row, or null if it has not arrived completely. */

@@ -138,6 +138,9 @@ public final class TableReader extends DataReader {
             } else if (blankRows && width == 1 && isEmpty(row)) {
                 blankLines++;
             } else if (!isEmpty(row) || (blankRows && row.count() == width && !row.isRule())) {
+                if (header.separator() == 0 && row.beginsWithLiteralQuote()) {
+                    notices.add("unescaped quotation marks were kept as text", place(begin));
+                }
                 String wrong = wrongCount(row);
                 return wrong.isEmpty()
                         ? record(row, begin, malformedCell(row), row.count())
@@ -166,11 +169,10 @@ public final class TableReader extends DataReader {
             tabs.sampleCommas(stalled);
             return tabs;
         }
-        return header.separator() == 0
-                        && !header.allQuoted()
-                        && TSV_NAME.matcher(options.name()).find()
+        boolean mayBeList = header.separator() == 0 && !header.allQuoted();
+        return mayBeList && TSV_NAME.matcher(options.name()).find()
                 ? new TsvParser(window, 1, true, options.largest())
-                : new CsvParser(window, header.separator(), width, options.largest());
+                : new CsvParser(window, header.separator(), width, mayBeList, options.largest());
     }
 
     /** Returns whether a row repeats the header, as in concatenated tables. */

@@ -116,7 +116,7 @@ final class TsvParser implements RowParser {
         int end = -1;
         do {
             int start = end + 1;
-            int close = window.peek(start) == '"' ? closingQuote(start, cells.size()) : NOT_QUOTED;
+            int close = window.peek(start) == '"' ? closingQuoteInEitherDialect(start, cells.size()) : NOT_QUOTED;
             end = Math.max(start, close);
             while (!endsValue(window.peek(end)) && end <= searched) {
                 end++;
@@ -124,6 +124,17 @@ final class TsvParser implements RowParser {
             cells.add(close == NOT_QUOTED ? new Cell(start, end, false) : new Cell(start + 1, close, true));
         } while (window.peek(end) == '\t' && end <= searched);
         return end;
+    }
+
+    /** In {@code "5\""}, the last two quotes look like a doubled one. Only a backslash that escapes lets the value end. */
+    private int closingQuoteInEitherDialect(int open, int column) throws IOException {
+        int close = closingQuote(open, column);
+        if (close == NOT_QUOTED && !backslashes && allQuoted && columns > 0) {
+            backslashes = true;
+            close = closingQuote(open, column);
+            backslashes = close != NOT_QUOTED;
+        }
+        return close;
     }
 
     /** Returns the position of the quote that closes a value in a column, or {@link #NOT_QUOTED}. */

@@ -45,6 +45,14 @@ class TableRowsTest {
         t.tsv => id␉text␊1␉"Yes"␊2␉"A ""b"" c"␊3␉"one␊two"    => 2 "Yes" | 3 A "b" c | 4 one␊two
         t.tsv => id␉text␉n␊1␉"A \\"b\\"␊c"␉2                    => 2 A "b"␊c
         t.tsv => text␊"Go," he said␊"one␊two"                 => 2 "Go," he said | 3 one␊two
+        t.tsv => text␊"5\\""␊plain␊"\\"b\\""␊"6\\""              => 2 5" | 3 plain | 4 "b" | 5 6"
+        t.tsv => "id"␉"text"␊"1"␉"5\\""␊"2"␉"b"                => 2 5" | 3 b
+        t.tsv => text␊"a \\""b"" c"␊"C:\\"                      => 2 a \\"b" c | 3 C:\\
+        t.csv => text␊"5\\""␊plain                             => 2 5" | 3 plain
+        t.csv => text␊"Go," he said␊"a ""b""␊c"␊"C:\\"         => 2 "Go," he said | 3 a "b"␊c | 5 C:\\
+        t.csv => text␊"We go on␊"Now," he said, "go."␊last    => 2 "We go on | 3 "Now," he said, "go." | 4 last
+        t.csv => text␊one␊"cut␊off                            => 2 one | 3 ends: a quoted value that never ends
+        t.csv => "text"␊"Go," he said␊"two"                   => 2 ends: text after a closing quote
         """)
     void quotes(String name, String table, String expected) throws IOException {
         byte[] bytes = table.replace('␊', '\n').replace('␉', '\t').getBytes(UTF_8);
@@ -72,8 +80,8 @@ class TableRowsTest {
                 printer.printRecords(rows);
             }
             byte[] bytes = table.toString().getBytes(UTF_8);
-            RowParser parser =
-                    new CsvParser(new ByteWindow(pieces(bytes, random), Optional.empty()), separator, 3, LARGEST);
+            RowParser parser = new CsvParser(
+                    new ByteWindow(pieces(bytes, random), Optional.empty()), separator, 3, false, LARGEST);
             StringBuilder source = new StringBuilder();
             for (List<String> values : rows) {
                 DelimitedRow row = Objects.requireNonNull(parser.next(1));
@@ -110,6 +118,15 @@ class TableRowsTest {
         InputStream pipe = new SequenceInputStream(new ByteArrayInputStream(start.getBytes(UTF_8)), silent);
         TableReader reader = new TableReader(pipe, options("t", LARGEST), () -> true);
         assertThat(Objects.requireNonNull(reader.next()).text(Field.TEXT)).isEqualTo("one");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"t.csv", "t.tsv"})
+    void aLineOfAListThatKeepsItsQuotesCausesAWarning(String name) throws IOException {
+        byte[] bytes = "text\n\"One, two\"\n\"Go,\" he said.\nHe said \"go\".\n".getBytes(UTF_8);
+        TableReader reader = new TableReader(new ByteArrayInputStream(bytes), options(name, LARGEST));
+        assertThat(read(reader)).containsExactly("2 One, two", "3 \"Go,\" he said.", "4 He said \"go\".");
+        assertThat(reader.notices().lines()).containsExactly(name + ":3: unescaped quotation marks were kept as text");
     }
 
     @Test
