@@ -45,7 +45,9 @@ final class ClassifiedRows {
                 ? unpairedSurrogate(text.article().text())
                 : ((InputDocument.Failed) document).reason();
         if (document instanceof InputDocument.Text text && wrong.isEmpty()) {
-            values[1] = text.article().text();
+            values[1] = text.article().paragraphs().isEmpty()
+                    ? null
+                    : text.article().text();
             results = classifier.classify(text, report.outcomes::count);
             report.sites.add(text.templateSiteSupplier(), templateSites);
         } else {

@@ -278,7 +278,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         TemplateCoverage coverage = new TemplateCoverage(typed("--templates").orElse(""), templateFile);
         CorpusRun run = new CorpusRun(
                 spark,
-                options,
+                options.withEmptyRows(true),
                 !columns.hasNotesOnFiles(),
                 SharedModel.of(
                         shared,

@@ -36,6 +36,7 @@ import org.parasift.io.internal.document.Origin;
 import org.parasift.io.internal.document.ReadSettings;
 import org.parasift.io.internal.json.NestedFields;
 import org.parasift.io.internal.markup.FieldMarkup;
+import org.parasift.text.ParagraphSplitter;
 
 /**
  * Classifies rows that Spark has read, each as a separate text. Columns and values are interpreted as in a table, or as in JSON
@@ -199,6 +200,9 @@ final class ParquetRows implements Serializable {
         Origin origin = new Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
                 .withRows(List.of(members(row, column, nested.path())), List.of());
         String text = texts.of(value, line);
+        if (ParagraphSplitter.trim(text).isEmpty()) {
+            return new InputDocument.Text(name, ParagraphSplitter.split(name, text), origin);
+        }
         Origin marked = markup.takePage(name, value)
                 .map(origin::withPage)
                 .orElseGet(() -> options.markdown()
@@ -224,11 +228,9 @@ final class ParquetRows implements Serializable {
 
     private NestedText.Found inColumn(Row row, int column) {
         Optional<String> value = SparkValues.text(row.get(column));
-        if (value.isPresent()) {
-            return new NestedText.Found(ownId(row), value.get(), "");
-        }
-        String instead = row.isNullAt(column) ? "column '" + names[column] + "' holds null" : holds(column);
-        return new NestedText.Found(ownId(row), "", instead + " (expected the text)");
+        return value.isPresent() || row.isNullAt(column)
+                ? new NestedText.Found(ownId(row), value.orElse(""), "")
+                : new NestedText.Found(ownId(row), "", holds(column) + " (expected the text)");
     }
 
     /** Returns why a row cannot be classified, or an empty string. */

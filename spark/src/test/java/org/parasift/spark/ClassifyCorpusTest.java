@@ -215,13 +215,14 @@ class ClassifyCorpusTest {
                 .parquet(in.toString());
         Path out = folder.resolve("out");
         Local.Run run = Local.spark(in, out);
-        assertThat(run.err()).contains("3 records read, 1 failed (column 'Body' holds null)");
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(run.err()).contains("3 records read").doesNotContain("failed");
         Dataset<Row> rows = Local.SPARK.read().parquet(out.toString()).orderBy("id");
         assertThat(rows.select("id", "text", "doc_id", "Body", "at", "price", "status")
                         .collectAsList()
                         .toString())
                 .isEqualTo("[[7,Troops crossed the border.,7,Troops crossed the border.,2026-01-02"
-                        + " 03:04:05.678901,1.10,ok], [8,null,8,null,null,2.20,error], [9,One.\n\n"
+                        + " 03:04:05.678901,1.10,ok], [8,null,8,null,null,2.20,ok], [9,One.\n\n"
                         + "Two.\n"
                         + ",9,<p>One.</p><p>Two.</p>,null,null,ok]]");
     }
@@ -312,7 +313,7 @@ class ClassifyCorpusTest {
         Path file = folder.resolve("bad.jsonl");
         Files.writeString(file, """
                 {"id": "null", "text": null, "url": "u1"}
-                {"id": "number", "text": 5}
+                {"id": "number", "text": 5, "url": "u2"}
                 {"id": "half", "text": "Troops \\ud83d crossed."}
                 {"id": "large", "text": "%s"}
                 {"id": "good", "text": "Troops crossed the border."}
@@ -321,18 +322,15 @@ class ClassifyCorpusTest {
         Path out = folder.resolve("out");
         Local.Run run = Local.spark(file, out, "--largest-record", "2k");
         assertThat(run.code()).isOne();
-        assertThat(run.err()).contains("done      6 records read, 5 failed (");
+        assertThat(run.err()).contains("done      6 records read, 4 failed (");
         Map<String, String> reasons = new TreeMap<>();
         Dataset<Row> rows = Local.SPARK.read().parquet(out.toString());
         for (Row row : rows.select("id", "status", "reason", "url").collectAsList()) {
             reasons.put(row.getString(0), row.getString(1) + " " + row.getString(2) + " " + row.getString(3));
         }
         assertThat(reasons).hasSize(6).containsEntry("good", "ok null null");
-        assertThat(reasons.get("null"))
-                .startsWith("error ")
-                .contains(":1: field 'text' is null")
-                .endsWith(" u1");
-        assertThat(reasons.get("number")).startsWith("error ").contains(":2: ");
+        assertThat(reasons.get("null")).isEqualTo("ok null u1");
+        assertThat(reasons.get("number")).startsWith("error ").contains(":2: ").endsWith(" u2");
         assertThat(reasons.get("half")).contains("half of a surrogate pair at char 7");
         assertThat(reasons.get("large")).contains("a record of more than 2048 bytes");
         assertThat(Local.spark(file, folder.resolve("lenient"), "--lenient").code())
