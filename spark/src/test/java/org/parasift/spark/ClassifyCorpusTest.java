@@ -216,7 +216,7 @@ class ClassifyCorpusTest {
         Path out = folder.resolve("out");
         Local.Run run = Local.spark(in, out);
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.err()).contains("3 records read").doesNotContain("failed");
+        assertThat(run.err()).contains("done      3 records").doesNotContain("failed");
         Dataset<Row> rows = Local.SPARK.read().parquet(out.toString()).orderBy("id");
         assertThat(rows.select("id", "text", "doc_id", "Body", "at", "price", "status")
                         .collectAsList()

@@ -64,7 +64,12 @@ class ParquetCorpusTest {
                 .containsExactly(
                         "{\"id\":\"a\",\"text\":\"One.\",\"status\":\"ok\"}",
                         "{\"id\":\"b\",\"text\":\"Two.\",\"status\":\"ok\"}",
-                        "{\"id\":\"c\",\"status\":\"error\"}");
+                        "{\"id\":\"c\",\"status\":\"ok\"}");
+        write(
+                "errors/1.parquet",
+                "('a', 200, null, 'One.'), ('b', 422, 'Timed out', null) as t(id, code, message, `data.content`)");
+        assertThat(judged(folder.resolve("errors"), "id", "status"))
+                .containsExactly("{\"id\":\"a\",\"status\":\"ok\"}", "{\"id\":\"b\",\"status\":\"error\"}");
     }
 
     @Test
