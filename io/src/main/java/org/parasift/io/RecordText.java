@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.data.JsonObject;
@@ -67,6 +68,11 @@ record RecordText(InputDocument.Text source) implements Document.Text {
             }
         }
         return Collections.unmodifiableMap(fields);
+    }
+
+    @Override
+    public ArticleInput input() {
+        return source.input();
     }
 
     @Override

@@ -34,6 +34,7 @@ class DocumentsTest {
                         entry("title", "Talks"),
                         entry("url", "https://www.news.example/a"),
                         entry("text", "They met."));
+        assertThat(text.input().title()).isEqualTo("Talks");
         assertThat(text).hasToString("Text[id=a, paragraphs=1]");
     }
 

@@ -2,6 +2,7 @@ package org.parasift.io.document;
 
 import java.util.Map;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.text.Article;
 
@@ -44,6 +45,9 @@ public sealed interface Document {
          * @return the values by name; empty for a text file or a web page
          */
         Map<String, String> fields();
+
+        /** {@return the article with the record's site, title and markup, to classify or explain} */
+        ArticleInput input();
 
         /**
          * Cleans the article, using the record's site, title and markup.
