@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LibLinearProblem;
+import org.parasift.train.internal.solver.LibLinearSolver;
 import org.parasift.train.internal.solver.LinearFit;
 import org.parasift.train.internal.solver.LogisticTrainer;
 import org.parasift.train.internal.solver.NaiveBayesTrainer;
@@ -108,8 +109,8 @@ public final class SolverTrainer implements Trainer<Label> {
             LibLinearProblem problem = new LibLinearProblem(svm, linear.cost(), linear.eps(), linear.balanced());
             // Multi-label training shares the features, and calibrates the margins of all its models together.
             return MatrixDataset.sharedFeatures(examples)
-                    .map(packed -> problem.margins(rows, packed, seed))
-                    .orElseGet(() -> problem.solve(rows, seed));
+                    .map(packed -> LibLinearSolver.margins(problem, rows, packed, seed))
+                    .orElseGet(() -> LibLinearSolver.solve(problem, rows, seed));
         }
         throw new IllegalStateException("no solver for " + spec);
     }

@@ -1,5 +1,5 @@
 /**
- * Solves linear models on a {@link FeatureMatrix}. The entry points are {@link LogisticTrainer}, {@link LibLinearProblem}
+ * Solves linear models on a {@link FeatureMatrix}. The entry points are {@link LogisticTrainer}, {@link LibLinearSolver}
  * and {@link NaiveBayesTrainer}, which each return a {@link LinearFit}. {@link PlattScaling} and
  * {@link IsotonicRegression} calibrate probabilities.
  */

@@ -129,10 +129,10 @@ class OneVsRestTest {
         FeatureMatrix rows = rows(few, Weighting.BINARY);
         LibLinearProblem hard = spec("svm", 1e7, 1e-9, "no");
         assertThat(new OneVsRest(rows, hard, 1).solve()).isEqualTo(Optional.empty());
-        assertThat(weights(hard.solve(rows, 1))).hasSize(2 * rows.columns());
+        assertThat(weights(LibLinearSolver.solve(hard, rows, 1))).hasSize(2 * rows.columns());
         float[] weights = new float[rows.size()];
         Arrays.fill(weights, 2);
-        assertThatThrownBy(() -> hard.solve(rows.weighing(weights), 1))
+        assertThatThrownBy(() -> LibLinearSolver.solve(hard, rows.weighing(weights), 1))
                 .as("LibLinear would take no notice of the weights")
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("does not support weighted rows");
