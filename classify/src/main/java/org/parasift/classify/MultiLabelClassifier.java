@@ -2,15 +2,12 @@ package org.parasift.classify;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
 import org.parasift.classify.internal.classifier.TextLists;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.text.html.HtmlStrings;
-import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.text.Article;
 
 /**
@@ -23,9 +20,9 @@ import org.parasift.text.Article;
  * }</pre>
  */
 public final class MultiLabelClassifier {
-    private final MultiLabelModel model;
+    private final MultiLabelModelImpl model;
 
-    private MultiLabelClassifier(MultiLabelModel model) {
+    private MultiLabelClassifier(MultiLabelModelImpl model) {
         this.model = model;
     }
 
@@ -55,7 +52,7 @@ public final class MultiLabelClassifier {
     }
 
     private static MultiLabelClassifier load(Path file, List<Path> encoders) throws IOException {
-        MultiLabelModel model = ModelFile.read(file, MultiLabelModel::read);
+        MultiLabelModelImpl model = ModelFile.read(file, MultiLabelModelImpl::read);
         ModelFile.openEncoder(model.recipe(), file, encoders);
         return new MultiLabelClassifier(model);
     }
@@ -69,17 +66,7 @@ public final class MultiLabelClassifier {
      * @throws ModelFormatException if the data is not a multi-label model that this version can use
      */
     public static MultiLabelClassifier read(InputStream in) throws IOException {
-        return new MultiLabelClassifier(MultiLabelModel.read(in.readAllBytes()));
-    }
-
-    /**
-     * Writes the model in the {@code .psm} format.
-     *
-     * @param out the destination, which stays open
-     * @throws IOException if writing fails
-     */
-    public void write(OutputStream out) throws IOException {
-        model.write(out);
+        return new MultiLabelClassifier(MultiLabelModelImpl.read(in.readAllBytes()));
     }
 
     /**
@@ -152,28 +139,8 @@ public final class MultiLabelClassifier {
         return model.labels();
     }
 
-    /** {@return the probability from which a label is predicted} */
-    public double threshold() {
-        return model.probability(model.rule().threshold());
-    }
-
-    /**
-     * Tells whether a text that reaches the threshold for no label gets its most probable one. Training enables this
-     * if nearly every training text has a label.
-     *
-     * @return true if every text with a word that the model knows gets at least one label
-     */
-    public boolean predictsAtLeastOneLabel() {
-        return model.rule().atLeastOne();
-    }
-
-    /** {@return the features that the model extracts} */
-    public FeatureRecipe recipe() {
-        return model.recipe();
-    }
-
-    /** {@return the provenance: data, settings, versions and metrics} */
-    public SortedMap<String, String> manifest() {
-        return model.manifest();
+    /** {@return the model, with its threshold and manifest} */
+    public MultiLabelModel model() {
+        return model;
     }
 }

@@ -5,15 +5,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 
 /** The result of {@link MultiLabelClassifier#predict}. Immutable and thread-safe. */
 public final class MultiLabelPrediction {
-    private final MultiLabelModel model;
+    private final MultiLabelModelImpl model;
     private final double[] scores;
     private final List<String> labels;
 
-    MultiLabelPrediction(MultiLabelModel model, double[] scores) {
+    MultiLabelPrediction(MultiLabelModelImpl model, double[] scores) {
         this.model = model;
         this.scores = scores;
         this.labels = Arrays.stream(model.select(scores))

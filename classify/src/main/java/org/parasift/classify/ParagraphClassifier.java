@@ -136,7 +136,7 @@ public final class ParagraphClassifier {
      * @throws IllegalArgumentException if a text is HTML and {@code parasift-io} is absent
      */
     public List<Verdict> classifyTexts(List<String> texts) {
-        return TextLists.map(texts, model().recipe(), this::classifyText);
+        return TextLists.map(texts, delegate.model().recipe(), this::classifyText);
     }
 
     /**

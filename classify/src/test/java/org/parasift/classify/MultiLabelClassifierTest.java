@@ -21,7 +21,7 @@ import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.KeyTable;
@@ -55,7 +55,7 @@ class MultiLabelClassifierTest {
         }
         long[] sortedKeys = Arrays.stream(order).mapToLong(word -> keys[word]).toArray();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new MultiLabelModel(
+        new MultiLabelModelImpl(
                         WORDS,
                         Optional.empty(),
                         LABELS,
@@ -152,7 +152,7 @@ class MultiLabelClassifierTest {
     @Test
     void aModelIsWrittenAsItWasRead() throws IOException {
         ByteArrayOutputStream again = new ByteArrayOutputStream();
-        read(file(true)).write(again);
+        read(file(true)).model().write(again);
         assertThat(again.toByteArray()).isEqualTo(file(true));
         assertThat(ByteBuffer.wrap(file(true)).getInt(8)).as("format version").isEqualTo(5);
     }

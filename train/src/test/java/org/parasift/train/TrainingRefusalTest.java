@@ -59,7 +59,8 @@ class TrainingRefusalTest {
                 .isEqualTo("spam");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cleaner(model))
-                .withMessageContainingAll("parasift train DATA --drop-label spam", "withDropLabels");
+                .withMessageContainingAll("dropLabels(\"spam\")", "withDropLabels")
+                .withMessageNotContaining("--");
         assertThatIllegalArgumentException().isThrownBy(() -> cleaner(model.withManifest(Map.of())));
         assertThat(cleaner(model.withDropLabels(List.of("spam")))
                         .clean("Subscribe to our newsletter")

@@ -86,7 +86,7 @@ public final class MultiLabelBenchmark {
         List<List<String>> predicted = Result.readLines("Parasift", printed, texts.size()).stream()
                 .map(line -> line.isEmpty() ? List.<String>of() : List.of(line.split(MultiLabelCorpus.SEPARATOR, -1)))
                 .toList();
-        String trainer = MultiLabelClassifier.load(model).manifest().get("trainer");
+        String trainer = MultiLabelClassifier.load(model).model().manifest().get("trainer");
         return new Result("Parasift", "defaults: " + trainer, "chosen by its own cross-validation", predicted, cost, 0);
     }
 }

@@ -20,10 +20,12 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.TemplateCoverage;
@@ -194,8 +196,9 @@ public final class ModelOption {
         refuseForMultiLabel(mostProbable ? Boolean.TRUE : null, "--most-probable");
         try (InputStream in = piped == null ? Files.newInputStream(model) : new ByteArrayInputStream(piped)) {
             MultiLabelClassifier read = MultiLabelClassifier.read(in);
-            read.recipe().encoder().ifPresent(own -> own.searchNear(Objects.requireNonNull(model)));
-            applyEncoderOption(read.recipe(), console);
+            FeatureRecipe recipe = MultiLabelModelImpl.of(read.model()).recipe();
+            recipe.encoder().ifPresent(own -> own.searchNear(Objects.requireNonNull(model)));
+            applyEncoderOption(recipe, console);
             return Optional.of(read);
         } catch (ModelFormatException e) {
             throw new ModelFormatException(shown() + ": " + e.getMessage(), e);
@@ -442,7 +445,7 @@ public final class ModelOption {
     }
 
     /** Returns a short string that identifies a multi-label model. */
-    public static String fingerprint(MultiLabelClassifier model) {
+    public static String fingerprint(MultiLabelModel model) {
         return checksum(model.manifest() + " " + model.threshold());
     }
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.MultiLabelModel;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.MultiLabelScores;
@@ -33,8 +33,9 @@ public final class MultiLabelText {
             text.append(candidates(result));
         }
         text.append(scores(result.scores(), SUMMARY_LABELS));
-        text.append("\n" + TrainingMethodText.trainerLine(result.classifier().manifest()));
-        text.append("threshold " + rule(result.classifier()) + "\n");
+        text.append("\n"
+                + TrainingMethodText.trainerLine(result.classifier().model().manifest()));
+        text.append("threshold " + rule(result.classifier().model()) + "\n");
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         Path model = files.model();
         text.append("wrote     " + (toFile ? model : "standard output") + " (" + Files.size(model) + " bytes)\n");
@@ -60,9 +61,9 @@ public final class MultiLabelText {
     }
 
     /** Describes how a model selects labels. */
-    public static String rule(MultiLabelClassifier classifier) {
-        return "a label applies from a probability of " + NumberFormats.score(classifier.threshold())
-                + (classifier.predictsAtLeastOneLabel() ? "; otherwise the most probable one does" : "");
+    public static String rule(MultiLabelModel model) {
+        return "a label applies from a probability of " + NumberFormats.score(model.threshold())
+                + (model.predictsAtLeastOneLabel() ? "; otherwise the most probable one does" : "");
     }
 
     /** Formats the averages, and the scores of the most frequent labels. */

@@ -13,7 +13,7 @@
  *   <li>{@code template.TemplateIndex} finds the lines that recur on its site.
  * </ol>
  *
- * <p>{@code settings.PassSettings} holds the numbers that are set by hand. {@code multilabel.MultiLabelModel} is a text classifier
+ * <p>{@code settings.PassSettings} holds the numbers that are set by hand. {@code multilabel.MultiLabelModelImpl} is a text classifier
  * that needs no pipeline.
  */
 @NullMarked

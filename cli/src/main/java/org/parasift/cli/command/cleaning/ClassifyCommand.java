@@ -13,6 +13,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.internal.run.DocumentRun;
@@ -92,7 +93,8 @@ public final class ClassifyCommand extends ArticleCommand {
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         if (multiLabel.isPresent()) {
             classifyMultiLabel(multiLabel.get());
-            EncoderMessages.warnIfTruncated(console, multiLabel.get().recipe());
+            EncoderMessages.warnIfTruncated(
+                    console, MultiLabelModelImpl.of(multiLabel.get().model()).recipe());
             return;
         }
         load();
@@ -140,9 +142,10 @@ public final class ClassifyCommand extends ArticleCommand {
                 model.shown() + " is a multi-label model; use 'parasift predict' or add --to labels");
         check(!hasRules(), "phrase rules and topic exemptions do not apply to a multi-label model");
         check(!segments, "--segments does not apply to a multi-label model");
-        input.readFor(multiLabel.manifest());
+        input.readFor(multiLabel.model().manifest());
         input.selectColumns(spec, console);
-        Supplier<String> settings = () -> "classify " + input.text() + " " + ModelOption.fingerprint(multiLabel);
+        Supplier<String> settings =
+                () -> "classify " + input.text() + " " + ModelOption.fingerprint(multiLabel.model());
         withOutputFiles(List.of(), settings, files -> {
             RecordOutput out = files == null ? console.out() : files.out(0);
             DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);

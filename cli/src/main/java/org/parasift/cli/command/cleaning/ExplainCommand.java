@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
@@ -115,7 +116,8 @@ public final class ExplainCommand extends BaseCommand {
         isOnTerminal = console.isOutputOnTerminal() && !output.toFile();
         isBrief = isOnTerminal && !spec.commandLine().getParseResult().hasMatchedOption("--reasons");
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
-        multiLabel.ifPresent(classifier -> EncoderMessages.stateLimit(console, classifier.recipe()));
+        multiLabel.ifPresent(classifier -> EncoderMessages.stateLimit(
+                console, MultiLabelModelImpl.of(classifier.model()).recipe()));
         Function<InputDocument.Text, String> ofText =
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
         Function<InputDocument.Text, String> explainer = ofText.compose(LabelledLines::withoutLabels);

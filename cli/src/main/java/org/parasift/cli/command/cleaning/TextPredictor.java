@@ -10,6 +10,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.ModelImpl;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
 import org.parasift.features.internal.family.FeatureFamily;
@@ -41,7 +42,7 @@ sealed interface TextPredictor {
     /** Returns the features that the model reads. */
     default FeatureRecipe recipe() {
         return this instanceof MultiLabel multi
-                ? multi.classifier().recipe()
+                ? MultiLabelModelImpl.of(multi.classifier().model()).recipe()
                 : ((SingleLabel) this).classifier().model().recipe();
     }
 
@@ -139,7 +140,7 @@ sealed interface TextPredictor {
     record MultiLabel(MultiLabelClassifier classifier) implements TextPredictor {
         @Override
         public Map<String, String> manifest() {
-            return classifier.manifest();
+            return classifier.model().manifest();
         }
 
         @Override
@@ -154,7 +155,7 @@ sealed interface TextPredictor {
 
         @Override
         public String fingerprint() {
-            return ModelOption.fingerprint(classifier);
+            return ModelOption.fingerprint(classifier.model());
         }
 
         @Override

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
@@ -102,8 +103,8 @@ public final class CompareCommand extends BaseCommand {
         Optional<MultiLabelClassifier> first = nameA.readMultiLabel(console);
         Optional<MultiLabelClassifier> second = nameB.readMultiLabel(console);
         if (first.isPresent() && second.isPresent()) {
-            nameA.openEncoder(first.get().recipe(), encoders);
-            nameB.openEncoder(second.get().recipe(), encoders);
+            nameA.openEncoder(MultiLabelModelImpl.of(first.get().model()).recipe(), encoders);
+            nameB.openEncoder(MultiLabelModelImpl.of(second.get().model()).recipe(), encoders);
             compareMultiLabel(first.get(), second.get());
         } else if (first.isPresent() || second.isPresent()) {
             (first.isPresent() ? nameB : nameA).read(console); // reports a missing or damaged file
@@ -116,21 +117,25 @@ public final class CompareCommand extends BaseCommand {
     }
 
     private void compareMultiLabel(MultiLabelClassifier first, MultiLabelClassifier second) throws IOException {
-        MultiLabelCorpus all =
-                columns.readMultiLabel(console, Objects.requireNonNull(data), separator, Optional.of(first.manifest()));
-        Set<String> leaked = new TreeSet<>(TrainedOn.texts(first.manifest(), all.texts()));
-        leaked.addAll(TrainedOn.texts(second.manifest(), all.texts()));
+        MultiLabelCorpus all = columns.readMultiLabel(
+                console,
+                Objects.requireNonNull(data),
+                separator,
+                Optional.of(first.model().manifest()));
+        Set<String> leaked = new TreeSet<>(TrainedOn.texts(first.model().manifest(), all.texts()));
+        leaked.addAll(TrainedOn.texts(second.model().manifest(), all.texts()));
         boolean known = all.without(leaked).size() == 0;
         MultiLabelCorpus corpus = known ? all : all.without(leaked);
         Corpus texts = corpus.texts();
         if (corpus.labels().isEmpty()) {
             throw CorpusChecks.invalid(texts, "no labelled row", "at least one; see --label-column");
         }
-        EncoderMessages.encode(console, first.recipe(), texts);
-        EncoderMessages.encode(console, second.recipe(), texts);
+        EncoderMessages.encode(console, MultiLabelModelImpl.of(first.model()).recipe(), texts);
+        EncoderMessages.encode(console, MultiLabelModelImpl.of(second.model()).recipe(), texts);
         PairedComparison comparison = MultiLabelComparison.of(first, second, corpus, unit.of(texts), seed);
         ObjectNode figures = comparison.toJson();
-        String unfair = seen(first.manifest(), "A", texts, figures) + seen(second.manifest(), "B", texts, figures);
+        String unfair = seen(first.model().manifest(), "A", texts, figures)
+                + seen(second.model().manifest(), "B", texts, figures);
         String sentence = conclude(comparison, unfair, known, figures);
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, text(texts, comparison, Optional.empty(), leftOut) + sentence + "\n", () -> figures);

@@ -16,6 +16,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -148,12 +149,12 @@ public final class EvaluateCommand extends BaseCommand {
                         console,
                         Objects.requireNonNull(data),
                         Objects.requireNonNullElse(separator, MultiLabelCorpus.SEPARATOR),
-                        Optional.of(classifier.manifest()))
+                        Optional.of(classifier.model().manifest()))
                 .spelledLike(classifier.labels());
-        List<String> leaked = TrainedOn.texts(classifier.manifest(), all.texts());
+        List<String> leaked = TrainedOn.texts(classifier.model().manifest(), all.texts());
         MultiLabelCorpus unseen = all.without(Set.copyOf(leaked));
         MultiLabelCorpus corpus = unseen.size() == 0 ? all : unseen;
-        if (!TrainedOn.files(classifier.manifest(), all.texts()).isEmpty()) {
+        if (!TrainedOn.files(classifier.model().manifest(), all.texts()).isEmpty()) {
             console.complain(corpus.texts().name()
                     + ": the model was trained on this file, so the scores are optimistically biased");
         }
@@ -166,7 +167,8 @@ public final class EvaluateCommand extends BaseCommand {
                     + " that the model does not know, such as " + MalformedDataException.quote(unknown.get(0))
                     + ", counted as missed");
         }
-        EncoderMessages.encode(console, classifier.recipe(), corpus.texts());
+        EncoderMessages.encode(
+                console, MultiLabelModelImpl.of(classifier.model()).recipe(), corpus.texts());
         List<MultiLabelPrediction> predictions = IntStream.range(0, corpus.size())
                 .parallel()
                 .mapToObj(i -> classifier.predict(corpus.article(i)))

@@ -16,6 +16,7 @@ import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TreeStages;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -65,13 +66,13 @@ public final class InspectCommand extends BaseCommand {
         ModelOption option = new ModelOption(file).withoutOpeningEncoder();
         Optional<MultiLabelClassifier> multiLabel = option.readMultiLabel(console);
         if (multiLabel.isPresent()) {
-            describe(option, multiLabel.get());
+            describe(option, MultiLabelModelImpl.of(multiLabel.get().model()));
         } else {
             describe(option, ModelImpl.of(option.read(console)));
         }
     }
 
-    private void describe(ModelOption option, MultiLabelClassifier model) throws IOException {
+    private void describe(ModelOption option, MultiLabelModelImpl model) throws IOException {
         if (json) {
             writeJson(model.labels(), true, model.recipe(), model.manifest());
             return;

@@ -3,6 +3,7 @@ package org.parasift.cli.command.training;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.MultiLabelText;
@@ -62,7 +63,8 @@ final class MultiLabelTraining {
                 separator.equals(MultiLabelCorpus.SEPARATOR) ? List.of() : List.of("--label-separator", separator));
         String next = toFile ? TrainingText.nextCommand("predict", files.model(), options) : "";
         String details = MultiLabelText.details(outcome, files, toFile)
-                + encoder.summary(outcome.classifier().recipe());
+                + encoder.summary(
+                        MultiLabelModelImpl.of(outcome.classifier().model()).recipe());
         new Headline(Headline.scores(outcome.scores()), outcome.warnings(), next)
                 .print(console, Headline.withMethod(details, outcome.reason()) + next, !toFile);
     }

@@ -47,7 +47,7 @@ public final class UnnamedModel {
             byte[] bytes = Files.readAllBytes(file);
             InputStream in = new ByteArrayInputStream(bytes);
             return ModelContainer.isMultiLabel(bytes)
-                    ? MultiLabelClassifier.read(in).manifest()
+                    ? MultiLabelClassifier.read(in).model().manifest()
                     : ModelFile.read(in).manifest();
         });
     }

@@ -22,7 +22,7 @@ public record LabelExplanations(MultiLabelClassifier classifier, List<String> re
         MultiLabelPrediction prediction = classifier.predict(article);
         StringBuilder out = new StringBuilder(document.id() + ": " + article.text() + "\n");
         out.append("labels: " + (prediction.labels().isEmpty() ? "none" : String.join("; ", prediction.labels())));
-        out.append(" (" + MultiLabelText.rule(classifier) + ")\n\n");
+        out.append(" (" + MultiLabelText.rule(classifier.model()) + ")\n\n");
         for (String label : labelsToExplain(prediction)) {
             out.append(label + ", probability " + NumberFormats.probability(prediction.probability(label))
                     + (prediction.labels().contains(label) ? "; predicted\n" : "; not predicted\n"));

@@ -180,8 +180,8 @@ public sealed interface Outcome {
             TrainingOutput files = TrainingOutput.of(file);
             files.write(
                     readers,
-                    classifier::write,
-                    new TreeMap<>(classifier.manifest()),
+                    classifier.model()::write,
+                    new TreeMap<>(classifier.model().manifest()),
                     TrainingOutput.withSplit(ScoresJson.of(scores()), split));
             return files;
         }

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.io.internal.data.MalformedDataException;
@@ -101,7 +101,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
     }
 
     /** Reads the model back from its bytes, so that the classifier is the one that a file would give. */
-    private static MultiLabelClassifier classifier(MultiLabelModel model) {
+    private static MultiLabelClassifier classifier(MultiLabelModelImpl model) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
             model.write(bytes);
@@ -140,7 +140,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         return new Corpus(texts.name(), texts.file(), true, texts.articles(), rows, texts.hashes(), texts.replaced());
     }
 
-    private MultiLabelModel fit(Split split, MultiLabelValidation best) {
+    private MultiLabelModelImpl fit(Split split, MultiLabelValidation best) {
         Candidate candidate = best.candidate();
         FeatureRecipe recipe = candidate.recipe();
         BinaryRelevance.Fit fit = best.training().fit(text -> true, candidate.trainer(), options.seed());
@@ -157,7 +157,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
                 corpus.columns());
         manifest.put("weights", Integer.toString(weights.size()));
         manifest.putAll(fit.provenance());
-        return new MultiLabelModel(
+        return new MultiLabelModelImpl(
                 recipe,
                 fit.idf(),
                 corpus.labels(),

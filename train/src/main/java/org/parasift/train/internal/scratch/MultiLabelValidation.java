@@ -11,7 +11,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.parts.multilabel.LabelRule;
-import org.parasift.classify.internal.parts.multilabel.MultiLabelModel;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Example;
@@ -46,7 +46,7 @@ public record MultiLabelValidation(
             int fold = next;
             begins.accept(fold);
             BinaryRelevance.Fit fit = training.fit(text -> foldOf[text] != fold, candidate.trainer(), seed);
-            MultiLabelModel model = uncalibrated(fit, recipe, corpus.labels());
+            MultiLabelModelImpl model = uncalibrated(fit, recipe, corpus.labels());
             List<Integer> own = evenSample(
                     IntStream.range(0, foldOf.length)
                             .filter(text -> foldOf[text] == fold)
@@ -98,9 +98,10 @@ public record MultiLabelValidation(
                 .toArray();
     }
 
-    private static MultiLabelModel uncalibrated(BinaryRelevance.Fit fit, FeatureRecipe recipe, List<String> labels) {
+    private static MultiLabelModelImpl uncalibrated(
+            BinaryRelevance.Fit fit, FeatureRecipe recipe, List<String> labels) {
         SparseWeights weights = SparseWeights.of(fit.keys(), fit.perLabel());
-        return new MultiLabelModel(
+        return new MultiLabelModelImpl(
                 recipe, fit.idf(), labels, weights, new LabelRule(0, false), Calibration.NONE, Map.of(), List.of());
     }
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.Weighting;
@@ -72,7 +73,7 @@ class MultiLabelRouteTest {
         MultiLabelScores scores = MultiLabelScores.of(classifier, data(100, 2));
         assertThat(scores.macroF1()).isGreaterThan(minimumF1);
         assertThat(scores.perLabel().get("news")).isEqualTo(new MultiLabelScores.Counts(100, 100, 100));
-        assertThat(classifier.manifest()).containsEntry("provenance.trainer", SolverTrainer.class.getName());
+        assertThat(classifier.model().manifest()).containsEntry("provenance.trainer", SolverTrainer.class.getName());
     }
 
     @Test
@@ -100,7 +101,7 @@ class MultiLabelRouteTest {
         Outcome.MultiLabel result = new MultiLabelRoute(data(100, 1), options).train(Progress.NONE);
         assertThat(result.tried()).hasSize(2);
         assertThat(result.chosen().candidate().name()).isEqualTo("words");
-        assertThat(result.classifier().recipe())
+        assertThat(MultiLabelModelImpl.of(result.classifier().model()).recipe())
                 .isEqualTo(FeatureRecipe.named("words").orElseThrow());
     }
 

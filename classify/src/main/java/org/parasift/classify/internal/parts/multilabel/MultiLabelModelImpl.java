@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.MultiLabelModel;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.format.CalibrationSection;
 import org.parasift.classify.internal.format.ModelContainer;
@@ -31,7 +32,7 @@ import org.parasift.features.internal.sparse.Idf;
 import org.parasift.text.ParagraphSplitter;
 
 /** The contents of a multi-label model file. A label's score is its log-odds before calibration. Immutable and thread-safe. */
-public final class MultiLabelModel {
+public final class MultiLabelModelImpl extends MultiLabelModel {
     private static final int FORMAT_VERSION = 5;
     private static final int FORMAT_VERSION_WITH_ENCODER = 9;
     private static final List<String> SECTIONS =
@@ -60,7 +61,7 @@ public final class MultiLabelModel {
      * @param selfCheckTexts texts whose probabilities are stored in the file and verified when it is read
      * @throws IllegalArgumentException if the parts do not match
      */
-    public MultiLabelModel(
+    public MultiLabelModelImpl(
             FeatureRecipe recipe,
             Optional<Idf> idf,
             List<String> labels,
@@ -90,10 +91,19 @@ public final class MultiLabelModel {
         this.selfCheckTexts = recipe.encoder().isPresent() ? List.of() : List.copyOf(selfCheckTexts);
     }
 
+    /** Returns the contents of a model that Parasift has read or trained. */
+    public static MultiLabelModelImpl of(MultiLabelModel model) {
+        if (model instanceof MultiLabelModelImpl own) {
+            return own;
+        }
+        throw new IllegalArgumentException(model.getClass() + " is not a model of Parasift");
+    }
+
     public FeatureRecipe recipe() {
         return recipe;
     }
 
+    @Override
     public List<String> labels() {
         return labels;
     }
@@ -102,6 +112,17 @@ public final class MultiLabelModel {
         return rule;
     }
 
+    @Override
+    public double threshold() {
+        return probability(rule.threshold());
+    }
+
+    @Override
+    public boolean predictsAtLeastOneLabel() {
+        return rule.atLeastOne();
+    }
+
+    @Override
     public SortedMap<String, String> manifest() {
         return manifest;
     }
@@ -137,7 +158,7 @@ public final class MultiLabelModel {
         return own;
     }
 
-    /** Writes the model in the {@code .psm} format. */
+    @Override
     public void write(OutputStream out) throws IOException {
         int version = recipe().encoder().isPresent() ? FORMAT_VERSION_WITH_ENCODER : FORMAT_VERSION;
         ModelContainer.write(version, this::writeSections, out);
@@ -162,7 +183,7 @@ public final class MultiLabelModel {
     }
 
     /** Reads a model, and throws {@link ModelFormatException} if the bytes are not one that this version can use. */
-    public static MultiLabelModel read(byte[] bytes) {
+    public static MultiLabelModelImpl read(byte[] bytes) {
         ModelReader in = ModelContainer.open(bytes);
         if (!ModelContainer.isMultiLabel(bytes)) {
             throw new ModelFormatException("not a multi-label model (in Java, use ParagraphClassifier)");
@@ -174,7 +195,7 @@ public final class MultiLabelModel {
         }
     }
 
-    private static MultiLabelModel readSections(ModelContainer file) {
+    private static MultiLabelModelImpl readSections(ModelContainer file) {
         record Scoring(LabelRule rule, SparseWeights weights) {}
         Scoring scoring = file.required(ModelContainer.MULTI_LABEL, from -> {
             LabelRule rule = new LabelRule(from.readDouble("threshold"), from.readChoice(2, "minimum of labels") == 1);
@@ -185,7 +206,7 @@ public final class MultiLabelModel {
         if (!(file.required("CALI", CalibrationSection::read) instanceof Calibration.Curve calibration)) {
             throw new ModelFormatException("one calibration curve per label (expected one for all labels)");
         }
-        MultiLabelModel model = new MultiLabelModel(
+        MultiLabelModelImpl model = new MultiLabelModelImpl(
                 RecipeSections.read(file),
                 file.optional("IDFS", WeightSections::readIdf),
                 labels,
