@@ -54,6 +54,15 @@ class LibraryExamplesTest {
         assertTrue(removed.matches("[^:]+: " + SPAM), removed);
     }
 
+    @Test
+    void classifiesTexts() throws Exception {
+        List<String> lines = run("Classify texts");
+        String guide = Files.readString(ROOT.resolve("docs/guides/library.md"));
+        assertTrue(guide.contains("// " + lines.get(0) + "\n"), lines.get(0));
+        assertTrue(lines.get(1).startsWith("spam "), lines.get(1));
+        assertTrue(lines.stream().anyMatch(line -> line.endsWith("  word:share this")), lines.toString());
+    }
+
     static List<Arguments> printsTheOutputShown() throws Exception {
         List<Arguments> examples = new ArrayList<>();
         for (String page : List.of("README.md", TOKENIZING, "docs/guides/features.md")) {
