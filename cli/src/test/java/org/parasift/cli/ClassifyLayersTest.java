@@ -40,8 +40,13 @@ class ClassifyLayersTest {
             "file..");
 
     @ArchTest
-    static final ArchRule everyInternalClassIsInALayer =
-            classes().that().resideInAPackage(INTERNAL + ".").should().resideInAnyPackage(qualified(LAYERS));
+    static final ArchRule everyInternalClassIsInALayer = classes()
+            .that()
+            .resideInAPackage(INTERNAL + ".")
+            .and()
+            .doNotHaveSimpleName("package-info")
+            .should()
+            .resideInAnyPackage(qualified(LAYERS));
 
     @ArchTest
     static final ArchRule layersDependDownwardsOnly = downwardsOnly(LAYERS);
