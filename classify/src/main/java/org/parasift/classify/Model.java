@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.parasift.features.internal.recipe.FeatureRecipe;
 
 /**
  * A trained model with its labels, thresholds and provenance. Read one with {@link ModelFile}, or take it from {@link
@@ -29,8 +28,8 @@ public abstract class Model {
     /** {@return the labels, sorted} */
     public abstract List<String> labels();
 
-    /** {@return the features that the model extracts; a network uses them only for fine-tuning} */
-    public abstract FeatureRecipe recipe();
+    /** {@return the model's features in the syntax of a recipe; a network uses them only for fine-tuning} */
+    public abstract String recipeText();
 
     /** {@return the provenance: data, settings, versions and metrics} */
     public abstract SortedMap<String, String> manifest();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.parasift.classify.internal.file.Destination;
 import org.parasift.classify.internal.file.FileReplacement;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageSection;
@@ -78,7 +79,7 @@ public final class ModelFile {
      * @throws ModelFormatException if the file is not a model that this version supports
      */
     public static Model read(Path file) throws IOException {
-        Model model = read(file, ModelSections::parse);
+        ModelImpl model = read(file, ModelSections::parse);
         model.recipe().encoder().ifPresent(encoder -> encoder.searchNear(file));
         return model;
     }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.TextLists;
 import org.parasift.classify.internal.format.BuiltIn;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.text.html.HtmlStrings;
 import org.parasift.text.Article;
@@ -80,7 +81,7 @@ public final class ParagraphClassifier {
 
     private static ParagraphClassifier load(Path file, List<Path> encoders) throws IOException {
         Model model = ModelFile.read(file);
-        ModelFile.openEncoder(model.recipe(), file, encoders);
+        ModelFile.openEncoder(ModelImpl.of(model).recipe(), file, encoders);
         return of(model);
     }
 

@@ -76,7 +76,8 @@ class ChangedModelsTest {
     /** The first case applies all changes, and the others some. */
     private static void changeAtRandom(Model start, int cases) {
         for (int number = 0; number < cases * CASE_FACTOR; number++) {
-            long seed = 1_000_003L * number + start.recipe().toString().hashCode();
+            long seed = 1_000_003L * number
+                    + ModelImpl.of(start).recipe().toString().hashCode();
             Random random = new Random(seed);
             List<Change> changes = new ArrayList<>(changes(random));
             Collections.shuffle(changes, random);

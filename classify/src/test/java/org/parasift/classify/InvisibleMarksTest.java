@@ -61,7 +61,7 @@ class InvisibleMarksTest {
         Model model = Models.trees();
         String marked = marked(new SplittableRandom(SEED), 0);
         Article article = ParagraphSplitter.split("a", marked);
-        FeatureExtractor extractor = model.recipe().compile(ModelImpl.of(model).knowledge());
+        FeatureExtractor extractor = ModelImpl.of(model).pipeline().extractor();
         Page page = new Page();
         page.open(article, extractor.tokenizer());
         Page same = new Page();

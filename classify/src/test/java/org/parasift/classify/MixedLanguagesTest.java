@@ -64,7 +64,7 @@ class MixedLanguagesTest {
 
     private static Model withRules(Model model) {
         Model paragraphs = TreeParts.model(
-                model.recipe(),
+                ModelImpl.of(model).recipe(),
                 model.labels(),
                 ModelImpl.of(model).link(),
                 ModelImpl.of(model).trees().orElseThrow(),

@@ -50,6 +50,7 @@ class ModelKindsTest {
         assertThat(changed.policy().drop()).isEqualTo(0.9);
         assertThat(changed.languageIdModel().isPresent())
                 .isEqualTo(model.languageIdModel().isPresent());
+        assertThat(changed.recipeText()).startsWith("recipe 1\n");
         assertThat(changed.toString()).startsWith("Model[");
     }
 

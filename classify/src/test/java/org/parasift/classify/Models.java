@@ -111,7 +111,7 @@ public final class Models {
                                 .build())
                 .build();
         return TreeParts.model(
-                trees().recipe(),
+                ModelImpl.of(trees()).recipe(),
                 List.of("on-topic", "spam"),
                 Link.EITHER,
                 both,
@@ -133,7 +133,7 @@ public final class Models {
         }
         three.tree(2, new Split(score, 0, true, new Leaf(-2, 3), new Leaf(6, 1)));
         return TreeParts.model(
-                either().recipe(),
+                ModelImpl.of(either()).recipe(),
                 either().labels(),
                 Link.EITHER,
                 three.build(),

@@ -21,6 +21,7 @@ import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.Rescue;
@@ -66,7 +67,7 @@ final class SharedModel implements Serializable {
 
     /** Refuses a model that the executors could not run, because they lack its encoder. */
     private static Model supported(Model model) {
-        if (model.recipe().encoder().isPresent()) {
+        if (ModelImpl.of(model).recipe().encoder().isPresent()) {
             throw new ModelFormatException(
                     "Spark cannot run a model with a sentence encoder (use parasift predict, or train without --encoder)");
         }

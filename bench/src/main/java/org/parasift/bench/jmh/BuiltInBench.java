@@ -28,7 +28,7 @@ public class BuiltInBench {
     private final ParagraphClassifier classifier = ParagraphClassifier.builtIn();
     private final Session session = new Session(classifier.model());
     private final FeatureExtractor extractor =
-            classifier.model().recipe().compile(ModelImpl.of(classifier.model()).knowledge());
+            ModelImpl.of(classifier.model()).pipeline().extractor();
     private final long tokens = articles.stream()
             .mapToLong(article -> extractor.tokenizer().tokenize(article.text()).size())
             .sum();

@@ -237,21 +237,21 @@ public final class ModelOption {
 
     /** Reads the model, opening a named file with the given loader. */
     public Model read(Console console, Loader loader) throws IOException {
-        Model read = readAsItIs(console, loader);
+        ModelImpl read = ModelImpl.of(readAsItIs(console, loader));
         applyEncoderOption(read.recipe(), console);
         if (topicThreshold != null) {
-            if (ModelImpl.of(read).topicModel().isEmpty()) {
+            if (read.topicModel().isEmpty()) {
                 throw new NoModelException(
                         shown()
                                 + ": --topic-threshold requires a topic model (use the built-in model, or one fine-tuned from it)");
             }
-            read = ModelImpl.of(read).withSubjectThreshold(topicThreshold);
+            read = read.withSubjectThreshold(topicThreshold);
         }
         read = keepOtherLanguages ? read.keepOtherLanguages() : read;
         read = keepUnrelated ? read.keepUnrelated() : read;
         read = anyTopic ? read.anySubject() : read;
         read = mostProbable ? read.withLabelThresholds(List.of()) : read;
-        read = namesLabelOfData && CleaningLabels.applyTo(read) ? read : withDropLabels(read);
+        read = namesLabelOfData && CleaningLabels.applyTo(read) ? read : ModelImpl.of(withDropLabels(read));
         cleaningRefusal = DropLabelRequirement.refusal(
                         read.manifest(),
                         read.labels(),

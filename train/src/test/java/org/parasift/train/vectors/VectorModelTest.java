@@ -75,7 +75,7 @@ class VectorModelTest {
             ModelFile.write(model, out);
             assertThat(out.size()).isLessThan(1000);
             Model read = ModelFile.read(new ByteArrayInputStream(out.toByteArray()));
-            assertThat(read.recipe().vectorTable()).contains(table);
+            assertThat(ModelImpl.of(read).recipe().vectorTable()).contains(table);
         }
     }
 

@@ -109,7 +109,9 @@ final class MaskedNetworks {
     private Model with(Layers layers) {
         Network changed = new Network(network.vectors(), network.embeddings(), layers, network.offsets());
         return ModelImpl.of(NetworkEngine.of(
-                        changed, model.recipe(), ModelImpl.of(model).engine().newsParts()))
+                        changed,
+                        ModelImpl.of(model).recipe(),
+                        ModelImpl.of(model).engine().newsParts()))
                 .withPolicy(model.policy());
     }
 }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.MarkupRows;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.internal.format.BuiltIn;
@@ -70,8 +69,8 @@ public final class MarkupModel {
      * Creates a model from trained trees, whose second stage also reads the wording of blocks.
      *
      * @param wording one score over the character n-grams of a line, as the model format describes them
-     * @param first trees over the columns of {@link MarkupRows#of}
-     * @param second trees over the columns of {@link MarkupRows#secondStage}
+     * @param first trees over the columns of {@code MarkupRows.of}
+     * @param second trees over the columns of {@code MarkupRows.secondStage}
      * @param manifest a description of the training data and settings
      * @return the model
      * @throws IllegalArgumentException if the trees have other columns, or any part has more than one output

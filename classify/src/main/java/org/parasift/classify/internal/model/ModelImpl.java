@@ -125,6 +125,10 @@ public final class ModelImpl extends Model {
     // Features and weights
 
     @Override
+    public String recipeText() {
+        return recipe().toString();
+    }
+
     public FeatureRecipe recipe() {
         return engine.common().recipe();
     }

@@ -13,6 +13,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
@@ -90,7 +91,7 @@ abstract class ArticleCommand extends BaseCommand {
     /** Reads the models, phrases and ids, and builds the classifier and the cleaner. */
     final void load() throws IOException {
         Model read = model.readForDecisions(console);
-        EncoderMessages.stateLimit(console, read.recipe());
+        EncoderMessages.stateLimit(console, ModelImpl.of(read).recipe());
         coverage = model.templateCoverage();
         pages = markup.read(model, read);
         classifier = pages.applyTo(ParagraphClassifier.of(read));

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.MarkupOptions;
@@ -143,7 +144,7 @@ public final class ExplainCommand extends BaseCommand {
     private Function<InputDocument.Text, String> paragraphExplainer() throws IOException {
         check(labels.isEmpty(), "--label requires a model from train --multi-label");
         Model read = model.readForDecisions(console);
-        EncoderMessages.stateLimit(console, read.recipe());
+        EncoderMessages.stateLimit(console, ModelImpl.of(read).recipe());
         MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
         modelLabels = read.labels();

@@ -43,7 +43,7 @@ sealed interface TextPredictor {
     default FeatureRecipe recipe() {
         return this instanceof MultiLabel multi
                 ? MultiLabelModelImpl.of(multi.classifier().model()).recipe()
-                : ((SingleLabel) this).classifier().model().recipe();
+                : ModelImpl.of(((SingleLabel) this).classifier().model()).recipe();
     }
 
     /** Returns whether the model finds boilerplate, as the built-in one does. */
@@ -87,7 +87,8 @@ sealed interface TextPredictor {
         public boolean usesContext() {
             return findsBoilerplate()
                     || manifest().containsKey(TrainedOn.SKETCHES)
-                    || classifier.model().recipe().families().stream().anyMatch(FeatureFamily::usesContext);
+                    || ModelImpl.of(classifier.model()).recipe().families().stream()
+                            .anyMatch(FeatureFamily::usesContext);
         }
 
         @Override

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
@@ -158,8 +159,8 @@ public final class CompareCommand extends BaseCommand {
         }
         CorpusChecks.requireLabels(corpus, first.labels(), nameA.shown(), OTHER_LABELS);
         CorpusChecks.requireLabels(corpus, second.labels(), nameB.shown(), OTHER_LABELS);
-        EncoderMessages.encode(console, first.recipe(), corpus);
-        EncoderMessages.encode(console, second.recipe(), corpus);
+        EncoderMessages.encode(console, ModelImpl.of(first).recipe(), corpus);
+        EncoderMessages.encode(console, ModelImpl.of(second).recipe(), corpus);
         ParagraphClassifier one = ParagraphClassifier.of(first);
         ParagraphClassifier two = ParagraphClassifier.of(second);
         TreeSet<String> leaked = new TreeSet<>(TrainedOn.leaked(one, corpus));
@@ -222,7 +223,7 @@ public final class CompareCommand extends BaseCommand {
 
     private Model read(ModelOption name) throws IOException {
         Model model = name.read(console);
-        name.openEncoder(model.recipe(), encoders);
+        name.openEncoder(ModelImpl.of(model).recipe(), encoders);
         return anyTopic ? model.anySubject() : model;
     }
 

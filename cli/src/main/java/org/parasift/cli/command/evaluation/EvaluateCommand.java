@@ -16,6 +16,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.MultiLabelPrediction;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
@@ -105,7 +106,7 @@ public final class EvaluateCommand extends BaseCommand {
         Corpus corpus = UnknownLabels.skip(
                 all.spelledLike(labels), classifier.model(), columns.lenient() && !columns.strict(), console);
         model.templateCoverage().check(corpus, console);
-        EncoderMessages.encode(console, classifier.model().recipe(), corpus);
+        EncoderMessages.encode(console, ModelImpl.of(classifier.model()).recipe(), corpus);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation evaluation = Evaluation.of(classifier, corpus, intervals);
         Optional<RemovedCharacters> removed =

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
@@ -148,7 +149,7 @@ public final class TuneCommand extends BaseCommand {
         Model old = model.forLabels(read, given, console);
         Corpus corpus = given.spelledLike(old.labels());
         model.templateCoverage().check(corpus, console);
-        EncoderMessages.encode(console, old.recipe(), corpus);
+        EncoderMessages.encode(console, ModelImpl.of(old).recipe(), corpus);
         Evaluation scored = Evaluation.of(ParagraphClassifier.of(old), corpus, Intervals.NONE);
         Evaluation evaluation = RemovalPredictions.withDecisions(scored, old);
         List<Prediction> predictions = Predictions.forAnyThreshold(old, scored.predictions());

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.internal.LabelAgreementText;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.TrainingText;
@@ -46,7 +47,7 @@ record SavedModel(Outcome.SingleLabel outcome, TrainingOutput files, Path from, 
             console.describe(Headline.withMethod(summary, outcome.reason()) + ending + next, resultOnStandardOutput);
         } else if (outcome instanceof Outcome.FromScratch compared) {
             String summary = TrainingText.details(compared, files, from, toFile)
-                    + encoder.summary(outcome.model().recipe());
+                    + encoder.summary(ModelImpl.of(outcome.model()).recipe());
             new Headline(Headline.scores(outcome.evaluation()), outcome.warnings(), next)
                     .print(console, Headline.withMethod(summary, outcome.reason()) + next, resultOnStandardOutput);
         }

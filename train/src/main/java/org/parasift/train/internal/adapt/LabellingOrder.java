@@ -68,10 +68,7 @@ public final class LabellingOrder {
     }
 
     private void findDoubt(ParagraphClassifier classifier) {
-        FeatureExtractor extractor = classifier
-                .model()
-                .recipe()
-                .compile(ModelImpl.of(classifier.model()).knowledge());
+        FeatureExtractor extractor = ModelImpl.of(classifier.model()).pipeline().extractor();
         Page page = new Page();
         FeatureVector words = new FeatureVector();
         for (int a = 0; a < articles.size(); a++) {

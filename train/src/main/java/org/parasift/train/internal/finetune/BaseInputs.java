@@ -99,7 +99,7 @@ final class BaseInputs {
                 .map(ModelImpl.of(model)::key)
                 .collect(Collectors.toCollection(HashSet::new));
         Map<Long, String> names = new TreeMap<>();
-        FeatureExtractor extractor = base.recipe().compile(ModelImpl.of(base).knowledge());
+        FeatureExtractor extractor = ModelImpl.of(base).pipeline().extractor();
         Page page = new Page();
         for (List<Example> article : articles) {
             page.open(article.get(0).article(), extractor.tokenizer());

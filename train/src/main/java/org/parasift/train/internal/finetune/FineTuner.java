@@ -61,7 +61,7 @@ public final class FineTuner {
     private static final String VERSION = "version.parasift";
 
     /** The model with the standard labels. */
-    private final Model base;
+    private final ModelImpl base;
 
     private final CleaningLabels labels;
     private final BaseInputs inputs;
@@ -81,10 +81,10 @@ public final class FineTuner {
                     "fine-tuning requires the built-in model, or one that is derived from it");
         }
         this.labels = CleaningLabels.of(start);
-        this.base = CleaningLabels.STANDARD.named(start);
+        this.base = ModelImpl.of(CleaningLabels.STANDARD.named(start));
         this.inputs = new BaseInputs(base);
         this.known = Sketches.parse(base.manifest().getOrDefault(TrainedOn.SKETCHES, ""));
-        this.penalty = new WordPenalty(base.recipe().compile(ModelImpl.of(base).knowledge()));
+        this.penalty = new WordPenalty(base.pipeline().extractor());
         this.seed = seed;
     }
 
@@ -175,7 +175,7 @@ public final class FineTuner {
             return model;
         }
         // The layout of these articles is arbitrary, so they teach only words, and cannot select a threshold.
-        CorrectionFit fit = new CorrectionFit(0, ModelImpl.of(base).calibration(), penalty);
+        CorrectionFit fit = new CorrectionFit(0, base.calibration(), penalty);
         Model tuned = corrected(
                 model, paragraphs, fit, 0, OptionalDouble.of(base.policy().drop()));
         if (cleansArticles) {
@@ -218,7 +218,7 @@ public final class FineTuner {
         List<Article> taught =
                 teaching.stream().map(own -> own.get(0).article()).toList();
         int newArticles = taught.size() - known.copies(taught).size();
-        CorrectionFit fit = new CorrectionFit(newArticles, ModelImpl.of(base).calibration(), penalty);
+        CorrectionFit fit = new CorrectionFit(newArticles, base.calibration(), penalty);
         Model corrected = corrected(model, paragraphs, fit, newArticles, dropThreshold);
         // Labelled story can reverse what a table has taught.
         List<String> story = texts(teaching.stream().flatMap(List::stream).toList(), false);
@@ -261,7 +261,8 @@ public final class FineTuner {
         OptionalDouble forText = hasSelectedThresholds()
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(model.policy().drop());
-        return ModelImpl.of(ModelImpl.of(model).usesMarkup() ? model : model.withBuiltInMarkup())
+        ModelImpl own = ModelImpl.of(model);
+        return (own.usesMarkup() ? own : own.withBuiltInMarkup())
                 .withNetworkParts(parts -> parts.plus(PageTuning.of(texts(rows, true), texts(rows, false), forText)));
     }
 

@@ -62,8 +62,7 @@ record TopicFit(Model model, String description) {
         // A new filter reads only English, so it must not replace one that serves the other articles.
         boolean isMostlyEnglish = 2 * (on.size() + off.size()) > articles.size();
         if (isMostlyEnglish && on.size() >= MIN_ARTICLES && off.size() >= found + MIN_ARTICLES) {
-            Tokenizer tokenizer =
-                    base.recipe().compile(ModelImpl.of(base).knowledge()).tokenizer();
+            Tokenizer tokenizer = ModelImpl.of(base).pipeline().extractor().tokenizer();
             List<TopicModel> folds = IntStream.range(0, FOLDS)
                     .mapToObj(fold -> fit(without(on, fold), without(off, fold), tokenizer))
                     .toList();

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.train.corpus.Example;
@@ -151,7 +152,7 @@ public final class ExtractedRows {
                 rows.add(examples.get(r));
             }
         }
-        return StrongestFeatures.names(model.recipe(), strongest, rows);
+        return StrongestFeatures.names(ModelImpl.of(model).recipe(), strongest, rows);
     }
 
     private static List<String> labels(List<Example> examples) {

@@ -98,32 +98,33 @@ public final class StrongestFeatures {
     }
 
     /** Returns the keys of the highest-weighted nameable features of each label. */
-    static Set<Long> keys(Model model, LongPredicate nameable) {
-        int[] rows = IntStream.range(0, ModelImpl.of(model).size())
-                .filter(row -> nameable.test(ModelImpl.of(model).key(row)))
+    static Set<Long> keys(Model fitted, LongPredicate nameable) {
+        ModelImpl model = ModelImpl.of(fitted);
+        int[] rows = IntStream.range(0, model.size())
+                .filter(row -> nameable.test(model.key(row)))
                 .toArray();
         return IntStream.range(0, model.labels().size())
                 .parallel()
                 .boxed()
                 .flatMap(label -> strongest(model, rows, label).stream())
-                .map(ModelImpl.of(model)::key)
+                .map(model::key)
                 .collect(Collectors.toSet());
     }
 
     /** Returns those of some rows of the model that have the highest weights for a label. */
-    private static Collection<Integer> strongest(Model model, int[] rows, int label) {
+    private static Collection<Integer> strongest(ModelImpl model, int[] rows, int label) {
         // A min-heap by weight; in a tie, the later row is evicted first.
-        PriorityQueue<Integer> strongest = new PriorityQueue<>(
-                Comparator.comparingDouble((Integer row) -> ModelImpl.of(model).weight(row, label))
+        PriorityQueue<Integer> strongest =
+                new PriorityQueue<>(Comparator.comparingDouble((Integer row) -> model.weight(row, label))
                         .thenComparing(Comparator.reverseOrder()));
         double least = Double.NEGATIVE_INFINITY;
         for (int row : rows) {
-            if (strongest.size() < STRONGEST || ModelImpl.of(model).weight(row, label) > least) {
+            if (strongest.size() < STRONGEST || model.weight(row, label) > least) {
                 strongest.add(row);
                 if (strongest.size() > STRONGEST) {
                     strongest.remove();
                 }
-                least = ModelImpl.of(model).weight(strongest.element(), label);
+                least = model.weight(strongest.element(), label);
             }
         }
         return strongest;

@@ -7,7 +7,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import org.parasift.classify.MarkupRows;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.train.internal.fit.ColumnTable;

@@ -10,7 +10,6 @@ import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.parasift.classify.MarkupRows;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.io.internal.markup.HtmlText;

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import org.parasift.classify.MarkupRows;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.model.MarkupModel;

@@ -1,7 +1,5 @@
 package org.parasift.train.internal.markup;
 
-import org.parasift.classify.MarkupRows;
-
 /**
  * The labelled rows of a real or synthetic page.
  *

@@ -44,9 +44,8 @@ record FeatureSection(ReportData report) {
     }
 
     private String name(int row) {
-        return ModelImpl.of(report.model())
-                .names()
-                .getOrDefault(ModelImpl.of(report.model()).key(row), "");
+        ModelImpl model = ModelImpl.of(report.model());
+        return model.names().getOrDefault(model.key(row), "");
     }
 
     private View influences() {

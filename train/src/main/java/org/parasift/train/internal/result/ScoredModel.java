@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.DropLabelRequirement;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
@@ -45,7 +46,7 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
         boolean isHeldOut = corpus.counted().stream()
                 .anyMatch(row -> !known.contains(row.article().id()));
         SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
-        TrainingManifest.of(corpus, split, evaluation, tuned.recipe(), TrainerSpec.USUAL, seed)
+        TrainingManifest.of(corpus, split, evaluation, ModelImpl.of(tuned).recipe(), TrainerSpec.USUAL, seed)
                 .forEach((key, value) -> {
                     if (key.startsWith("data.") || key.equals("seed") || (key.startsWith("scores.") && isHeldOut)) {
                         manifest.putIfAbsent(key, value);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
+import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.recipe.FeatureRecipe;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
 import org.parasift.text.Article;
@@ -49,9 +50,10 @@ class StrongestFeaturesTest {
 
     /** Names the strongest features by reading all rows. */
     static Map<Long, String> names(Model model, List<Example> rows) {
-        FeatureMatrix counts = MatrixExtractor.counts(rows, model.labels(), model.recipe());
+        FeatureMatrix counts =
+                MatrixExtractor.counts(rows, model.labels(), ModelImpl.of(model).recipe());
         Set<Long> strongest = StrongestFeatures.keys(model, StrongestFeatures.nameable(rows, counts::keysOf));
-        return StrongestFeatures.names(model.recipe(), strongest, rows);
+        return StrongestFeatures.names(ModelImpl.of(model).recipe(), strongest, rows);
     }
 
     private static Example row(String text) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.classify.MarkupRows;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.internal.settings.Settings;
 

@@ -1,7 +1,8 @@
-package org.parasift.classify;
+package org.parasift.train.internal.markup;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.model.TextScores;
 import org.parasift.classify.internal.parts.markup.BlockRows;
@@ -10,7 +11,7 @@ import org.parasift.classify.internal.parts.markup.StoryParts;
 import org.parasift.classify.internal.parts.markup.WordingScore;
 
 /** The feature rows of a page's blocks, for training a {@code MarkupModel}. Immutable and thread-safe. */
-public final class MarkupRows {
+final class MarkupRows {
     private final BlockRows rows;
 
     private MarkupRows(BlockRows rows) {
