@@ -1,5 +1,7 @@
 package org.parasift.classify.internal.legacy;
 
+import java.util.Optional;
+import org.parasift.classify.internal.math.tree.Ensemble;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.columns.SentenceScores;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
@@ -9,9 +11,8 @@ import org.parasift.classify.internal.text.lines.LineForm;
 /** Applies the stricter test for story sentences that models without {@link VoiceColumns} were calibrated with. */
 public final class StrictStorySentences implements StorySentenceRule {
     /** Returns whether the trees of a model require this rule. */
-    public static boolean areRequiredBy(TreeScorer trees) {
-        return trees.second()
-                .filter(second -> !second.columns().containsAll(VoiceColumns.NAMES))
+    public static boolean areRequiredBy(Optional<Ensemble> second) {
+        return second.filter(trees -> !trees.columns().containsAll(VoiceColumns.NAMES))
                 .isPresent();
     }
 

@@ -92,7 +92,7 @@ public record TreeScorer(
                 trees,
                 omitted.contains(FixedRule.RUN_SMOOTHING) ? Optional.empty() : smoothing,
                 second,
-                StrictStorySentences.areRequiredBy(this) ? new StrictStorySentences() : StorySentenceRule.STANDARD);
+                StrictStorySentences.areRequiredBy(second) ? new StrictStorySentences() : StorySentenceRule.STANDARD);
     }
 
     /** Removes the score for the topic, which only the trees of format versions 1 and 2 have. */
