@@ -1,11 +1,11 @@
 package org.parasift.classify.internal.legacy;
 
 import java.util.Optional;
-import org.parasift.classify.internal.math.tree.Ensemble;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.columns.SentenceScores;
 import org.parasift.classify.internal.legacy.columns.StorySentenceRule;
 import org.parasift.classify.internal.legacy.columns.VoiceColumns;
+import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.text.lines.LineForm;
 
 /** Applies the stricter test for story sentences that models without {@link VoiceColumns} were calibrated with. */

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.model;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
@@ -51,6 +52,31 @@ public abstract class Engine {
     /** Returns the weights per feature: those of a linear model, or of the fine-tuning stage. */
     public Optional<LinearWeights> featureWeights() {
         return Optional.ofNullable(common.tuning()).map(FineTuning::weights);
+    }
+
+    /** Returns the number of rows of the {@link #featureWeights}. */
+    final int size() {
+        return featureWeights().map(LinearWeights::rows).orElse(0);
+    }
+
+    final long key(int row) {
+        return weightsWith(row).key(row);
+    }
+
+    /** Returns a weight. One column serves two labels, with opposite signs. */
+    final double weight(int row, int label) {
+        LinearWeights weights = weightsWith(row);
+        Objects.checkIndex(label, common.labels().size());
+        if (weights.outputs() == 1) {
+            double weight = weights.weight(row, 0);
+            return label == 0 ? -weight : weight;
+        }
+        return weights.weight(row, label);
+    }
+
+    private LinearWeights weightsWith(int row) {
+        Objects.checkIndex(row, size());
+        return featureWeights().orElseThrow();
     }
 
     public Optional<Network> network() {

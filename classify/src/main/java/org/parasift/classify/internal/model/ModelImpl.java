@@ -17,7 +17,6 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Calibration;
-import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.classify.internal.parts.network.Network;
@@ -148,28 +147,17 @@ public final class ModelImpl extends Model {
 
     /** Returns the number of weighted features of a linear model or of the fine-tuning stage; otherwise 0. */
     public int size() {
-        return engine.featureWeights().map(LinearWeights::rows).orElse(0);
+        return engine.size();
     }
 
     /** Returns the key of the feature in a row below {@link #size}. */
     public long key(int row) {
-        return weightsWith(row).key(row);
+        return engine.key(row);
     }
 
     /** Returns a feature's weight for a label. With two labels, the two weights differ only in sign. */
     public double weight(int row, int label) {
-        LinearWeights weights = weightsWith(row);
-        int own = Objects.checkIndex(labelNames().index(label), labels().size());
-        if (weights.outputs() == 1) {
-            double weight = weights.weight(row, 0);
-            return own == 0 ? -weight : weight;
-        }
-        return weights.weight(row, own);
-    }
-
-    private LinearWeights weightsWith(int row) {
-        Objects.checkIndex(row, size());
-        return engine.featureWeights().orElseThrow();
+        return engine.weight(row, labelNames().index(label));
     }
 
     /** Keeps only the highest-weighted features, with 8-bit weights. A model without such weights stays as it is. */
