@@ -7,12 +7,15 @@ module org.parasift.classify {
 
     // These packages serve Parasift's other jars and may change in any release. The exports are unqualified because
     // those jars may be on the class path, which a qualified export cannot name.
+    exports org.parasift.classify.internal.classifier;
+    exports org.parasift.classify.internal.cleaning;
     exports org.parasift.classify.internal.file;
     exports org.parasift.classify.internal.format;
     exports org.parasift.classify.internal.math.tree;
     exports org.parasift.classify.internal.math.weights;
     exports org.parasift.classify.internal.model;
     exports org.parasift.classify.internal.parts.language;
+    exports org.parasift.classify.internal.parts.layout;
     exports org.parasift.classify.internal.parts.markup;
     exports org.parasift.classify.internal.parts.multilabel;
     exports org.parasift.classify.internal.parts.network;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.builder.bench.QualityCommands;
 import org.parasift.classify.Model;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
 import org.parasift.train.Training;
@@ -56,7 +56,7 @@ class ClassCyclesTest {
         List<String> arguments = new ArrayList<>(List.of("-v"));
         Stream.of(
                         Article.class,
-                        FeatureRecipe.class,
+                        Recipe.class,
                         Model.class,
                         ArticleIO.class,
                         Training.class,

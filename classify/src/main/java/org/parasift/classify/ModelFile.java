@@ -14,7 +14,7 @@ import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.language.LanguageIdModelImpl;
 import org.parasift.classify.internal.parts.language.LanguageSection;
 import org.parasift.features.internal.encoder.EncoderException;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /**
  * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.
@@ -85,7 +85,7 @@ public final class ModelFile {
     }
 
     /** Opens the sentence encoder of a model file, if it has one. It is searched for unless a folder is given. */
-    static void openEncoder(FeatureRecipe recipe, Path file, List<Path> folders) {
+    static void openEncoder(Recipe recipe, Path file, List<Path> folders) {
         try {
             recipe.encoder().ifPresent(encoder -> {
                 encoder.searchNear(file);

@@ -24,7 +24,7 @@ import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.parts.settings.LabelNames;
 import org.parasift.classify.internal.parts.settings.PassSettings;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /** A model can be saved and read again after any sequence of changes, and then makes the same predictions. */
 @Tag("slow")
@@ -128,7 +128,7 @@ class ChangedModelsTest {
                 : new Calibration.Isotonic(List.of(0.1, 0.9), List.of(0.0, p));
         TopicModel topic = random.nextInt(8) == 0 // rarely, because it is large
                 ? donor.topicModel().orElseThrow()
-                : TopicModel.of(0, keys, weights, Idf.learned(keys, new int[] {1}, 9), p, p);
+                : TopicModel.of(0, keys, weights, IdfTable.learned(keys, new int[] {1}, 9), p, p);
         SiteTemplates templates = SiteTemplates.of(List.of(Template.of("", "Read more", Template.Action.KEEP)));
         FixedRule rule = FixedRule.values()[random.nextInt(FixedRule.values().length)];
         return List.of(

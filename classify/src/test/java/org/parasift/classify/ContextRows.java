@@ -7,7 +7,7 @@ import org.parasift.classify.internal.legacy.TreeScorer;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.Pipeline;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 
 /** Shows the rows that the second stage of a tree model reads. */
@@ -18,7 +18,7 @@ final class ContextRows {
     private final Pipeline pipeline;
     private final boolean hasLayout;
     private final ContextScorer scorer;
-    private final Page page = new Page();
+    private final AnalyzedPage page = new AnalyzedPage();
 
     ContextRows(Model model) {
         TreeScorer own = TreeParts.scorer(model);

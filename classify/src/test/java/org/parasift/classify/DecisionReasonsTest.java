@@ -20,7 +20,7 @@ import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.parts.markup.PageBuilder;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -101,7 +101,7 @@ class DecisionReasonsTest {
 
     private ArticleCleaner newsCleaner(Model model) {
         long[] keys = {1};
-        TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.9);
+        TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, IdfTable.of(keys, new float[] {1}), 0.1, 0.9);
         ParagraphClassifier classifier = ParagraphClassifier.of(
                         random.nextInt(4) == 0 ? ModelImpl.of(model).withNewsTopic(undecided) : model)
                 .withMarkup(Markup.BUILT_IN);

@@ -17,7 +17,7 @@ import org.parasift.classify.internal.parts.unrelated.Regressions;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.Subwords;
 
 /** A model with hand-set weights for four words beside a network of constant scores, and texts for it. */
@@ -53,7 +53,7 @@ final class HandSetPass {
         }
         Model constant = ModelImpl.of(NetworkEngine.of(
                         new Network(vectors, real.embeddings(), layers, Network.Offsets.NONE),
-                        FeatureRecipe.articles(),
+                        Recipe.articles(),
                         ModelImpl.of(builtIn).engine().newsParts()))
                 .withPolicy(new DecisionPolicy("spam", 0.2, 0.8))
                 .withSubjectThreshold(1e-9);

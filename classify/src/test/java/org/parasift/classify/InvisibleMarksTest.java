@@ -9,9 +9,9 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -61,21 +61,21 @@ class InvisibleMarksTest {
         Model model = Models.trees();
         String marked = marked(new SplittableRandom(SEED), 0);
         Article article = ParagraphSplitter.split("a", marked);
-        FeatureExtractor extractor = ModelImpl.of(model).pipeline().extractor();
-        Page page = new Page();
+        Extractor extractor = ModelImpl.of(model).pipeline().extractor();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
-        Page same = new Page();
+        AnalyzedPage same = new AnalyzedPage();
         same.open(ParagraphSplitter.split("a", TEXT), extractor.tokenizer());
         for (int p = 0; p < article.paragraphs().size(); p++) {
-            FeatureVector vector = new FeatureVector();
-            FeatureVector clean = new FeatureVector();
+            FeatureBuffer vector = new FeatureBuffer();
+            FeatureBuffer clean = new FeatureBuffer();
             extractor.extract(page, p, vector);
             extractor.extract(same, p, clean);
             assertThat(keys(vector)).isEqualTo(keys(clean));
         }
     }
 
-    private static List<Long> keys(FeatureVector vector) {
+    private static List<Long> keys(FeatureBuffer vector) {
         return IntStream.range(0, vector.size()).mapToObj(vector::key).toList();
     }
 

@@ -15,7 +15,7 @@ import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.parts.settings.LabelNames;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -109,8 +109,7 @@ class LabelNamesTest {
 
     private static Model linear(String... labels) {
         return ModelImpl.linear(
-                FeatureRecipe.texts(), List.of(labels), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 2
-                });
+                Recipe.texts(), List.of(labels), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 2});
     }
 
     private static byte[] bytes(Model model) throws IOException {

@@ -27,8 +27,8 @@ import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 
@@ -50,13 +50,13 @@ class ModelFileTest {
             weights[2 * i + 1] = i % 7 == 0 ? 3 : 0.01 * (i % 3);
         }
         ModelImpl many = ModelImpl.linear(
-                FeatureRecipe.texts().with(Weighting.TFIDF),
+                Recipe.texts().with(Weighting.TFIDF),
                 List.of("a", "b"),
                 Link.SOFTMAX,
                 new double[] {0, 0.5},
                 keys,
                 weights,
-                Knowledge.NONE.with(Idf.learned(keys, articles, 9_000)));
+                Knowledge.NONE.with(IdfTable.learned(keys, articles, 9_000)));
         for (int most : new int[] {1, 8, 500, 3_000}) {
             byte[] bytes = ModelSections.bytes(many.compact(most));
             assertThat(ModelSections.bytes(ModelSections.parse(bytes)))

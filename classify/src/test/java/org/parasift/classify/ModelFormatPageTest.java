@@ -24,9 +24,9 @@ import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.token.Tailoring;
 import org.parasift.token.Token;
 import org.parasift.token.Tokenizer;
@@ -173,17 +173,17 @@ class ModelFormatPageTest {
 
     private static Map<String, Long> keys(String families, String text) {
         var extractor = recipe(families).compile();
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(text, extractor.tokenizer());
-        FeatureNames names = new FeatureNames();
+        KeyNames names = new KeyNames();
         extractor.extract(page, 0, names);
         Map<String, Long> keys = new TreeMap<>();
         names.byKey().forEach((key, name) -> keys.put(name, key));
         return keys;
     }
 
-    private static FeatureRecipe recipe(String families) {
-        return FeatureRecipe.parse("recipe 1\ntokens\n" + families + "\nweighting tf=binary idf=no norm=l2\n");
+    private static Recipe recipe(String families) {
+        return Recipe.parse("recipe 1\ntokens\n" + families + "\nweighting tf=binary idf=no norm=l2\n");
     }
 
     /** Returns the text between backticks. */

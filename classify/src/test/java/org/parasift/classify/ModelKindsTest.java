@@ -14,7 +14,7 @@ import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.model.BoostedEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** Users call the same methods on every kind of model. */
 class ModelKindsTest {
@@ -25,7 +25,7 @@ class ModelKindsTest {
     }
 
     private static Model boosted() {
-        FeatureRecipe recipe = FeatureRecipe.parse("recipe 1\ntokens\nshape\nweighting tf=count idf=no norm=none");
+        Recipe recipe = Recipe.parse("recipe 1\ntokens\nshape\nweighting tf=count idf=no norm=none");
         Trees trees = Trees.builder(recipe.compile(Knowledge.NONE).columns(), new double[] {0.5})
                 .build();
         return ModelImpl.of(BoostedEngine.of(recipe, List.of("a", "b"), trees));

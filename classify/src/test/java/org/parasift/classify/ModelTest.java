@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 class ModelTest {
     @Test
     void featuresOfALinearModelHaveKeysAndWeights() {
-        ModelImpl model = ModelImpl.of(Models.with(FeatureRecipe.articles(), Map.of("word:read more", 5.0)));
+        ModelImpl model = ModelImpl.of(Models.with(Recipe.articles(), Map.of("word:read more", 5.0)));
         assertThat(model.size()).isEqualTo(1);
         assertThat(model.key(0)).isNotZero();
         assertThat(model.weight(0, 1)).isEqualTo(5);

@@ -16,11 +16,11 @@ import org.parasift.classify.internal.model.TextScores;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.IdfTable;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 
@@ -46,13 +46,13 @@ public final class Models {
         ModelImpl three = ModelImpl.of(threeLabels()).with(perLabel).withGolden(List.of("troops"));
         long key = ModelImpl.of(threeLabels()).key(0);
         ModelImpl idf = ModelImpl.linear(
-                FeatureRecipe.texts().with(Weighting.TFIDF),
+                Recipe.texts().with(Weighting.TFIDF),
                 List.of("a", "b"),
                 Link.ONE_VS_REST,
                 new double[] {0.5, -0.25},
                 new long[] {key},
                 new double[] {1, 2},
-                Knowledge.NONE.with(Idf.learned(new long[] {key}, new int[] {1}, 9)));
+                Knowledge.NONE.with(IdfTable.learned(new long[] {key}, new int[] {1}, 9)));
         return Stream.of(
                 articles,
                 isotonic,
@@ -70,11 +70,10 @@ public final class Models {
 
     /** Two labels over articles: repeats and "read more" are spam. */
     public static Model articles() {
-        return with(
-                FeatureRecipe.articles(), Map.of("repetition:equal", 4.0, "word:read more", 5.0, "word:troops", -0.75));
+        return with(Recipe.articles(), Map.of("repetition:equal", 4.0, "word:read more", 5.0, "word:troops", -0.75));
     }
 
-    static Model with(FeatureRecipe recipe, Map<String, Double> weightsByName) {
+    static Model with(Recipe recipe, Map<String, Double> weightsByName) {
         Map<String, Long> keys = keys(recipe, "Troops leave Iraq", "Read more", "Troops leave Iraq");
         long[] key = new long[weightsByName.size()];
         double[] weights = new double[2 * key.length];
@@ -90,7 +89,7 @@ public final class Models {
     /** Three labels over texts, random weights. */
     public static Model threeLabels() {
         Random random = new Random(1);
-        FeatureRecipe recipe = FeatureRecipe.texts();
+        Recipe recipe = Recipe.texts();
         long[] key = keys(recipe, "troops leave iraq", "the troops left on monday", "read more").values().stream()
                 .mapToLong(Long::longValue)
                 .toArray();
@@ -164,7 +163,7 @@ public final class Models {
 
     /** Trees over columns, two text scores among them. */
     static Model trees() {
-        FeatureRecipe recipe = FeatureRecipe.parse("""
+        Recipe recipe = Recipe.parse("""
                 recipe 1
                 tokens accent-apostrophe
                 words orders=1,2
@@ -173,7 +172,7 @@ public final class Models {
                 weighting tf=count idf=no norm=l2
                 """);
         Random random = new Random(2);
-        long[] key = keys(FeatureRecipe.texts(), "troops leave iraq", "read more").values().stream()
+        long[] key = keys(Recipe.texts(), "troops leave iraq", "read more").values().stream()
                 .mapToLong(Long::longValue)
                 .toArray();
         TextScores scores = TextScores.of(
@@ -194,7 +193,7 @@ public final class Models {
 
     /** A linear model with a lexicon and a line memory. */
     static Model knowing() {
-        FeatureRecipe recipe = FeatureRecipe.parse("""
+        Recipe recipe = Recipe.parse("""
                 recipe 1
                 tokens accent-apostrophe
                 words orders=1
@@ -214,11 +213,11 @@ public final class Models {
                 recipe, List.of("a", "b"), Link.ONE_VS_REST, new double[] {1, -1}, key, weights, knowledge);
     }
 
-    private static Map<String, Long> keys(FeatureRecipe recipe, String... paragraphs) {
-        FeatureExtractor extractor = recipe.compile();
-        Page page = new Page();
+    private static Map<String, Long> keys(Recipe recipe, String... paragraphs) {
+        Extractor extractor = recipe.compile();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(Article.of("x", List.of(paragraphs)), extractor.tokenizer());
-        FeatureNames names = new FeatureNames();
+        KeyNames names = new KeyNames();
         for (int p = 0; p < paragraphs.length; p++) {
             extractor.extract(page, p, names);
         }

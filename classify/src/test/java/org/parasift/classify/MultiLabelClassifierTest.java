@@ -25,16 +25,16 @@ import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 
 class MultiLabelClassifierTest {
-    private static final FeatureRecipe WORDS = new FeatureRecipe(
-            Set.of(), List.of(new WordGrams(Orders.of(1))), new Weighting(Weighting.Tf.COUNT, false, false));
+    private static final Recipe WORDS =
+            new Recipe(Set.of(), List.of(new WordGrams(Orders.of(1))), new Weighting(Weighting.Tf.COUNT, false, false));
 
     private static final List<String> VOCABULARY = List.of("wheat", "oil", "tanker", "said");
 
@@ -69,10 +69,10 @@ class MultiLabelClassifierTest {
     }
 
     private static long key(String word) {
-        FeatureExtractor extractor = WORDS.compile();
-        Page page = new Page();
+        Extractor extractor = WORDS.compile();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(word, extractor.tokenizer());
-        FeatureVector features = new FeatureVector();
+        FeatureBuffer features = new FeatureBuffer();
         extractor.extract(page, 0, features);
         return features.key(0);
     }

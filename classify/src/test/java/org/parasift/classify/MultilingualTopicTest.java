@@ -15,8 +15,8 @@ import org.parasift.classify.internal.model.SubwordWeights;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
@@ -42,14 +42,14 @@ class MultilingualTopicTest {
     private static final ParagraphClassifier CLASSIFIER = ParagraphClassifier.of(MODEL);
 
     private static TopicModel topicModel() {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open("cricket", Tokenizer.standard());
         long[] keys = {new ArticleWords().count(page, "").key(0)};
         VectorTable table = VectorTable.of(
                 List.of("embargo", "wicket", "крикет", "эмбарго", "newsletter"),
                 Collections.nCopies(5, new float[] {1}));
         SubwordWeights subwords = SubwordWeights.of(table, new float[] {1, 1, 1, 1, 1}, new float[] {2, -8, -8, 8, -8});
-        return TopicModel.of(0, keys, new double[] {-30}, Idf.of(keys, new float[] {1}), 0.25, 0.6)
+        return TopicModel.of(0, keys, new double[] {-30}, IdfTable.of(keys, new float[] {1}), 0.25, 0.6)
                 .withSubwords(subwords, "en", Map.of("ru", 1.0))
                 .named("trade");
     }

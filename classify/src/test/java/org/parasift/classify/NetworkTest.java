@@ -27,8 +27,8 @@ import org.parasift.classify.internal.parts.network.Window;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.network.QuantizedRows;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.text.Article;
 
@@ -65,14 +65,14 @@ class NetworkTest {
     static Model model(Consumer<Layers> weights, Network.Offsets offsets) {
         long[] keys = {Subwords.key("▁ceasefire") & KeyTable.high(40)};
         SubwordVectors vectors = new SubwordVectors(
-                Idf.compact(keys, new float[] {1}, new Idf.Steps(40, 0, 0.01f)),
+                IdfTable.compact(keys, new float[] {1}, new IdfTable.Steps(40, 0, 0.01f)),
                 QuantizedRows.of(1, 32, 2, row -> fill(new float[32], new Random(row))));
         Layers layers = Layers.of(Network.inputs(16, vectors), 8, 2);
         weights.accept(layers);
         QuantizedRows embeddings = QuantizedRows.of(100, 16, 4, row -> fill(new float[16], new Random(row)));
         return ModelImpl.of(NetworkEngine.of(
                         new Network(vectors, embeddings, layers, offsets),
-                        FeatureRecipe.articles(),
+                        Recipe.articles(),
                         ModelImpl.of(ParagraphClassifier.builtIn().model())
                                 .engine()
                                 .newsParts()))

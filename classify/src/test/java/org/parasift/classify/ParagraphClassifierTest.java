@@ -18,7 +18,7 @@ import org.parasift.classify.internal.pipeline.unit.ArticleSettings;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.VectorColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.text.Article;
 
@@ -149,10 +149,10 @@ class ParagraphClassifierTest {
         VectorTable table = VectorTable.of(
                 List.of("valoshkin", "boletín", "troops"),
                 List.of(new float[] {1, 3}, new float[] {1, 0}, new float[] {1, 3}));
-        FeatureRecipe texts = FeatureRecipe.texts();
+        Recipe texts = Recipe.texts();
         List<FeatureFamily> families = new ArrayList<>(texts.families());
         families.add(new VectorColumns(table));
-        FeatureRecipe recipe = new FeatureRecipe(texts.tailorings(), families, texts.weighting());
+        Recipe recipe = new Recipe(texts.tailorings(), families, texts.weighting());
         ParagraphClassifier classifier =
                 ParagraphClassifier.of(Models.with(recipe, Map.of("vector:0", 5.0, "word:troops", 0.01)));
 
@@ -168,7 +168,7 @@ class ParagraphClassifierTest {
 
     @Test
     void aLinearModelNeverDropsTextWithoutKnownWords() {
-        FeatureRecipe texts = FeatureRecipe.texts();
+        Recipe texts = Recipe.texts();
         long known =
                 ModelImpl.of(Models.with(texts, Map.of("word:troops", 1.0))).key(0);
         Model biased = ModelImpl.linear(

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.LineMemory;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -20,7 +20,7 @@ class RecurringLinesTest {
 
     /** Creates a classifier whose memory stores the last line under site-specific keys. */
     private static ParagraphClassifier remembering(long[] sites, int... articles) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(ARTICLE, Tokenizer.with(NEWS.recipe().tailorings()));
         long line = LineMemory.lineKey(page, 1);
         long[] keys = new long[articles.length];

@@ -15,15 +15,14 @@ import org.parasift.classify.internal.model.NetworkEngine;
 import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.classify.internal.model.TreeStages;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** Creates old tree models, and gives a model the parts that otherwise come only from a stored file. */
 public final class TreeParts {
     private TreeParts() {}
 
     /** Creates an old tree model. Under softmax, two outputs become one, as training stored them. */
-    public static ModelImpl model(
-            FeatureRecipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
+    public static ModelImpl model(Recipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
         Trees own = labels.size() == 2 && trees.outputs() == 2 && link == Link.SOFTMAX ? trees.difference() : trees;
         TreeScorer scorer = new TreeScorer(own.ensemble(), Optional.empty(), Optional.empty());
         return ModelImpl.of(OldTrees.of(new CommonParts(recipe, labels, link, knowledge), scorer, NewsParts.NONE));

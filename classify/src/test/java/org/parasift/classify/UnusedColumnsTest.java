@@ -12,8 +12,8 @@ import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.tree.Trees.Node;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.text.Article;
 
 class UnusedColumnsTest {
@@ -58,8 +58,8 @@ class UnusedColumnsTest {
 
     private static List<float[]> rows(Model model, Optional<Trees> second) {
         TreeScorer first = TreeParts.scorer(model);
-        FeatureExtractor extractor = ModelImpl.of(model).pipeline().extractor();
-        Page page = new Page();
+        Extractor extractor = ModelImpl.of(model).pipeline().extractor();
+        AnalyzedPage page = new AnalyzedPage();
         ContextScorer scorer =
                 new TreeScorer(first.trees(), first.smoothing(), second.map(Trees::ensemble)).worker(extractor, page);
         Layout layout = new Layout(ARTICLE);

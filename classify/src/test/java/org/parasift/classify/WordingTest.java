@@ -37,7 +37,7 @@ import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.classify.internal.parts.unrelated.Wording;
 import org.parasift.classify.internal.parts.unrelated.WordingModel;
 import org.parasift.classify.internal.parts.unrelated.WordingWeights;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 
@@ -74,7 +74,7 @@ class WordingTest {
     }
 
     private static List<Integer> rows(String text) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(text, Tokenizer.standard());
         WordPairs pairs = new WordPairs();
         pairs.read(page, 0, 0);

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -22,13 +25,11 @@ public final class FeatureExtractor {
     private final ThreadLocal<Scratch> scratch =
             ThreadLocal.withInitial(() -> new Scratch(new Page(), new FeatureVector()));
 
-    private final org.parasift.features.internal.recipe.FeatureRecipe recipe;
-    private final org.parasift.features.internal.sparse.@Nullable Idf idf;
-    private final org.parasift.features.internal.recipe.FeatureExtractor extractor;
+    private final Recipe recipe;
+    private final @Nullable IdfTable idf;
+    private final Extractor extractor;
 
-    FeatureExtractor(
-            org.parasift.features.internal.recipe.FeatureRecipe recipe,
-            org.parasift.features.internal.sparse.@Nullable Idf idf) {
+    FeatureExtractor(Recipe recipe, @Nullable IdfTable idf) {
         this.recipe = recipe;
         this.idf = idf;
         this.extractor = idf == null ? recipe.compile() : recipe.compile(idf);

@@ -1,14 +1,14 @@
 package org.parasift.features;
 
 import java.util.Map;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /**
  * Maps feature keys to names across many texts. {@link FeatureExtractor#extract(Page, int, FeatureNames)} adds to it. For
  * the names of one vector, use {@link FeatureVector#name}. Not thread-safe.
  */
 public final class FeatureNames {
-    private final org.parasift.features.internal.sparse.FeatureNames names =
-            new org.parasift.features.internal.sparse.FeatureNames();
+    private final KeyNames names = new KeyNames();
 
     /** Creates an empty mapping. */
     public FeatureNames() {}
@@ -34,7 +34,7 @@ public final class FeatureNames {
         return "FeatureNames[" + byKey().size() + " features]";
     }
 
-    org.parasift.features.internal.sparse.FeatureNames keyNames() {
+    KeyNames keyNames() {
         return names;
     }
 }

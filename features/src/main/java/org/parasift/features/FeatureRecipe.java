@@ -2,6 +2,7 @@ package org.parasift.features;
 
 import java.util.Objects;
 import org.parasift.features.internal.recipe.DocumentFrequencies;
+import org.parasift.features.internal.recipe.Recipe;
 
 /**
  * Specifies the features to extract from a text. Immutable and thread-safe.
@@ -22,20 +23,17 @@ public record FeatureRecipe(String text) {
      * @param text the recipe in any form that {@link #parse} accepts
      */
     public FeatureRecipe {
-        text = org.parasift.features.internal.recipe.FeatureRecipe.parse(Objects.requireNonNull(text, "text"))
-                .toString();
+        text = Recipe.parse(Objects.requireNonNull(text, "text")).toString();
     }
 
     /** {@return the default recipe for standalone texts, which marks the words and word pairs that occur} */
     public static FeatureRecipe texts() {
-        return new FeatureRecipe(
-                org.parasift.features.internal.recipe.FeatureRecipe.texts().toString());
+        return new FeatureRecipe(Recipe.texts().toString());
     }
 
     /** {@return the default recipe for paragraphs of articles: words, word pairs, shape, position and context} */
     public static FeatureRecipe articles() {
-        return new FeatureRecipe(
-                org.parasift.features.internal.recipe.FeatureRecipe.articles().toString());
+        return new FeatureRecipe(Recipe.articles().toString());
     }
 
     /**
@@ -62,10 +60,8 @@ public record FeatureRecipe(String text) {
      * @throws IllegalArgumentException if there are no texts, or the recipe has a family of old tree models
      */
     public FeatureExtractor fit(Iterable<String> texts) {
-        org.parasift.features.internal.recipe.FeatureRecipe recipe =
-                org.parasift.features.internal.recipe.FeatureRecipe.parse(text);
-        org.parasift.features.internal.recipe.FeatureRecipe weighted =
-                recipe.with(recipe.weighting().withIdf());
+        Recipe recipe = Recipe.parse(text);
+        Recipe weighted = recipe.with(recipe.weighting().withIdf());
         return new FeatureExtractor(weighted, DocumentFrequencies.learnIdf(weighted, texts));
     }
 
@@ -77,8 +73,7 @@ public record FeatureRecipe(String text) {
      * @throws IllegalArgumentException if the recipe has a family of old tree models
      */
     public FeatureExtractor compile() {
-        org.parasift.features.internal.recipe.FeatureRecipe recipe =
-                org.parasift.features.internal.recipe.FeatureRecipe.parse(text);
+        Recipe recipe = Recipe.parse(text);
         if (recipe.weighting().idf()) {
             throw new IllegalStateException(
                     "the recipe has idf=yes, but no IDF: call fit(texts) to learn one, or pass one to compile(Idf)");
@@ -95,8 +90,7 @@ public record FeatureRecipe(String text) {
      */
     public FeatureExtractor compile(Idf idf) {
         Objects.requireNonNull(idf, "idf");
-        org.parasift.features.internal.recipe.FeatureRecipe recipe =
-                org.parasift.features.internal.recipe.FeatureRecipe.parse(text);
+        Recipe recipe = Recipe.parse(text);
         return new FeatureExtractor(recipe, recipe.weighting().idf() ? idf.table() : null);
     }
 

@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /**
  * A sparse vector of features in order of first occurrence. Each has a 64-bit key, a name and a value.
@@ -22,22 +25,22 @@ import org.jspecify.annotations.Nullable;
 public final class FeatureVector {
     private static final MathContext PRINTED_DIGITS = new MathContext(4);
 
-    private final org.parasift.features.internal.sparse.FeatureVector features;
+    private final FeatureBuffer features;
 
     // The source of the features, from which their names are computed.
-    private org.parasift.features.internal.recipe.@Nullable FeatureExtractor extractor;
+    private @Nullable Extractor extractor;
     private String text = "";
     private int start;
     private int end;
 
-    private org.parasift.features.internal.sparse.@Nullable FeatureNames names;
+    private @Nullable KeyNames names;
 
     /** Creates an empty vector for {@link FeatureExtractor#extract(Page, int, FeatureVector)}, which reuses its buffers. */
     public FeatureVector() {
-        features = new org.parasift.features.internal.sparse.FeatureVector();
+        features = new FeatureBuffer();
     }
 
-    private FeatureVector(org.parasift.features.internal.sparse.FeatureVector features, FeatureVector source) {
+    private FeatureVector(FeatureBuffer features, FeatureVector source) {
         this.features = features;
         this.extractor = source.extractor;
         this.text = source.text;
@@ -98,7 +101,7 @@ public final class FeatureVector {
     }
 
     /** Overwrites this vector with the features of a paragraph. */
-    void fill(org.parasift.features.internal.recipe.FeatureExtractor newExtractor, Page page, int paragraph) {
+    void fill(Extractor newExtractor, Page page, int paragraph) {
         extractor = newExtractor;
         text = page.text();
         start = page.start(paragraph);
@@ -112,7 +115,7 @@ public final class FeatureVector {
         return new FeatureVector(features.withoutZeros(), this);
     }
 
-    private synchronized org.parasift.features.internal.sparse.FeatureNames names() {
+    private synchronized KeyNames names() {
         if (names == null) {
             names = Objects.requireNonNull(extractor).names(text.substring(start, end));
         }

@@ -1,15 +1,16 @@
 package org.parasift.features;
 
 import java.util.Objects;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /**
  * The inverse document frequencies of word and character n-grams, which {@link FeatureRecipe#fit} learns. Other n-grams have the
  * weight 0. To save them, store each {@link #key} and {@link #weight}, and pass them to {@link #of} later. Immutable and thread-safe.
  */
 public final class Idf {
-    private final org.parasift.features.internal.sparse.Idf table;
+    private final IdfTable table;
 
-    Idf(org.parasift.features.internal.sparse.Idf table) {
+    Idf(IdfTable table) {
         this.table = table;
     }
 
@@ -22,7 +23,7 @@ public final class Idf {
      * @throws IllegalArgumentException if the arrays differ in length, or a key is repeated
      */
     public static Idf of(long[] keys, float[] weights) {
-        return new Idf(org.parasift.features.internal.sparse.Idf.of(keys, weights));
+        return new Idf(IdfTable.of(keys, weights));
     }
 
     /** {@return the number of features} */
@@ -54,7 +55,7 @@ public final class Idf {
         return "Idf[" + size() + " features]";
     }
 
-    org.parasift.features.internal.sparse.Idf table() {
+    IdfTable table() {
         return table;
     }
 }

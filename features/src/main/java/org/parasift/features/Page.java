@@ -1,6 +1,7 @@
 package org.parasift.features;
 
 import java.util.List;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
@@ -12,7 +13,7 @@ import org.parasift.token.Tokenizer;
  * <p>Not thread-safe. A reused page stops allocating.
  */
 public final class Page {
-    private final org.parasift.features.internal.page.Page analyzed = new org.parasift.features.internal.page.Page();
+    private final AnalyzedPage analyzed = new AnalyzedPage();
     private String text = "";
 
     /** The paragraphs of an article. Empty for a plain text, which is one paragraph. */
@@ -50,7 +51,7 @@ public final class Page {
         return analyzed.paragraphs();
     }
 
-    org.parasift.features.internal.page.Page analyzed() {
+    AnalyzedPage analyzed() {
         return analyzed;
     }
 

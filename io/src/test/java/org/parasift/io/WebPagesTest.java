@@ -32,7 +32,7 @@ import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.model.MarkupModel;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.ReadOptions;
@@ -129,7 +129,7 @@ class WebPagesTest {
     @Test
     void topicFilterAppliesOnlyToEnglishPages() {
         long[] keys = {1};
-        TopicModel rejectsAll = TopicModel.of(-5, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.5);
+        TopicModel rejectsAll = TopicModel.of(-5, keys, new double[] {0}, IdfTable.of(keys, new float[] {1}), 0.1, 0.5);
         Model model = ModelImpl.of(ParagraphClassifier.builtIn().model()).withNewsTopic(rejectsAll);
         ArticleCleaner cleaner = ArticleCleaner.of(ParagraphClassifier.of(model).withMarkup(Markup.BUILT_IN));
 

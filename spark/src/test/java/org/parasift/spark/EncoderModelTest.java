@@ -12,7 +12,7 @@ import org.parasift.features.internal.encoder.EncoderReference;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.VectorColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 
@@ -22,7 +22,7 @@ class EncoderModelTest {
         EncoderReference reference =
                 new EncoderReference("/tiny", "model.onnx", "0".repeat(64), "", new float[] {1}, new float[1]);
         FeatureFamily vectors = new VectorColumns(VectorTable.ofEncoder(new SentenceEncoder(reference)));
-        FeatureRecipe recipe = new FeatureRecipe(Set.of(), List.of(vectors), Weighting.BINARY);
+        Recipe recipe = new Recipe(Set.of(), List.of(vectors), Weighting.BINARY);
         Model model =
                 ModelImpl.linear(recipe, List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
         assertThatThrownBy(() -> SharedModel.bytes(model))

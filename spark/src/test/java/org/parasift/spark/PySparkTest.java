@@ -21,7 +21,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.cli.Parasift;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.TemplateFile;
 import org.parasift.text.Article;
@@ -41,7 +41,7 @@ class PySparkTest {
             org.apache.commons.csv.CSVFormat.class,
             org.brotli.dec.BrotliInputStream.class,
             ParagraphClassifier.class,
-            FeatureRecipe.class,
+            Recipe.class,
             Article.class);
 
     @TempDir

@@ -29,7 +29,7 @@ import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.LineMemory;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.TemplateFile;
 import org.parasift.text.ParagraphSplitter;
@@ -325,8 +325,7 @@ class TemplatesTest {
     }
 
     private Path model(String family, Knowledge knowledge, String... labels) throws IOException {
-        FeatureRecipe recipe =
-                FeatureRecipe.parse("recipe 1\ntokens\n" + family + "\nweighting tf=binary idf=no norm=none\n");
+        Recipe recipe = Recipe.parse("recipe 1\ntokens\n" + family + "\nweighting tf=binary idf=no norm=none\n");
         Path file = folder.resolve("model.psm");
         ModelFile.write(
                 ModelImpl.linear(

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.internal.encoder.SentenceEncoder;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -223,7 +224,7 @@ public final class Training {
      */
     public Training recipe(FeatureRecipe recipe) {
         Objects.requireNonNull(recipe, "recipe");
-        var parsed = org.parasift.features.internal.recipe.FeatureRecipe.parse(recipe.text());
+        Recipe parsed = Recipe.parse(recipe.text());
         recipes++;
         options.addRecipe(new NamedRecipe("custom " + recipes, parsed)).scratchOption("recipe");
         return this;

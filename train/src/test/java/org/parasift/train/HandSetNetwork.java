@@ -9,7 +9,7 @@ import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** Creates a network whose scores do not depend on how the built-in model was trained. */
 public final class HandSetNetwork {
@@ -21,7 +21,7 @@ public final class HandSetNetwork {
     private HandSetNetwork() {}
 
     /** Returns a model without a topic filter, whose log-odds of spam are 3 for very short lines and -3 for all others. */
-    public static Model droppingShortLines(FeatureRecipe recipe) {
+    public static Model droppingShortLines(Recipe recipe) {
         Model builtIn = ParagraphClassifier.builtIn().model();
         Network real = ModelImpl.of(builtIn).network().orElseThrow();
         Layers layers = Layers.of(real.layers().input().inputs(), 2, 0);

@@ -10,7 +10,7 @@ import org.parasift.bench.text.NewsText;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.text.Article;
 
 /**
@@ -27,7 +27,7 @@ public class BuiltInBench {
             BenchText.utf8Bytes(articles.stream().map(Article::text).toList());
     private final ParagraphClassifier classifier = ParagraphClassifier.builtIn();
     private final Session session = new Session(classifier.model());
-    private final FeatureExtractor extractor =
+    private final Extractor extractor =
             ModelImpl.of(classifier.model()).pipeline().extractor();
     private final long tokens = articles.stream()
             .mapToLong(article -> extractor.tokenizer().tokenize(article.text()).size())

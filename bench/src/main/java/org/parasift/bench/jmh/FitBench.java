@@ -7,7 +7,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.fit.Fitter;
@@ -37,8 +37,7 @@ public class FitBench {
     @Label(value = "Parasift, with export and parity check", ours = true)
     public long parasift(Counters work) {
         work.add(bytes, texts.size());
-        return ModelImpl.of(
-                        Fitter.fit(examples, FeatureRecipe.texts(), TrainerSpec.parse(trainer), TribuoPipeline.SEED))
+        return ModelImpl.of(Fitter.fit(examples, Recipe.texts(), TrainerSpec.parse(trainer), TribuoPipeline.SEED))
                 .size();
     }
 

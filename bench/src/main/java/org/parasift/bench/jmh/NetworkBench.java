@@ -18,7 +18,7 @@ import org.parasift.classify.internal.parts.network.Window;
 import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.RowSum;
 import org.parasift.features.internal.network.TextEncoder;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
@@ -45,7 +45,7 @@ public class NetworkBench {
             SameWeights.of(LabelledText.generatedUpTo(500_000)).ours());
     private final Session linearSession = new Session(linear.model());
     private final Tokens tokens = new Tokens();
-    private final Page page = new Page();
+    private final AnalyzedPage page = new AnalyzedPage();
     private final TextEncoder encoder = new TextEncoder(network.vectors());
     private final RowSum embeddings = new RowSum(network.embeddings());
     private final ForwardPass pass = new ForwardPass(network.layers());

@@ -8,10 +8,10 @@ import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.tribuo.VariableInfo;
 import org.tribuo.classification.Label;
 import org.tribuo.classification.sgd.linear.LinearSGDModel;
@@ -25,7 +25,7 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
     static SameWeights of(List<LabelledText> texts) {
         TribuoPipeline tribuo = new TribuoPipeline(new ParasiftTokenizer());
         LinearSGDModel trained = tribuo.train(texts);
-        FeatureRecipe recipe = FeatureRecipe.texts();
+        Recipe recipe = Recipe.texts();
         Map<String, Long> keys = keys(texts, recipe.compile());
 
         List<String> labels =
@@ -55,9 +55,9 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
     }
 
     /** Maps Tribuo's feature names to Parasift's keys, such as {@code 2-N=the/cat} to {@code word:the cat}. */
-    private static Map<String, Long> keys(List<LabelledText> texts, FeatureExtractor extractor) {
-        FeatureNames names = new FeatureNames();
-        Page page = new Page();
+    private static Map<String, Long> keys(List<LabelledText> texts, Extractor extractor) {
+        KeyNames names = new KeyNames();
+        AnalyzedPage page = new AnalyzedPage();
         for (LabelledText text : texts) {
             page.open(text.text(), extractor.tokenizer());
             extractor.extract(page, 0, names);

@@ -17,7 +17,7 @@ import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.family.CharGrams;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.WordGrams;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
@@ -70,7 +70,7 @@ public final class LanguageIdTraining {
     }
 
     private SampleScorer fit(List<String> codes, FeatureFamily family, String settingsPrefix) {
-        FeatureRecipe recipe = new FeatureRecipe(Set.of(), List.of(family), Weighting.BINARY_L2);
+        Recipe recipe = new Recipe(Set.of(), List.of(family), Weighting.BINARY_L2);
         IntFunction<List<String>> labelsOfRow =
                 row -> codes.contains(languageOfRow.get(row)) ? List.of(languageOfRow.get(row)) : List.of();
         TrainerSpec svm = new TrainerSpec.LibLinear(

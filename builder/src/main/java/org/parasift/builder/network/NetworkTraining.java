@@ -16,7 +16,7 @@ import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.template.TemplateThresholds;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
@@ -30,7 +30,7 @@ import org.parasift.train.internal.settings.Settings;
  */
 public final class NetworkTraining {
     /** The features that fine-tuning may use. None needs a learned table, and the tokens are those of the network. */
-    private static final FeatureRecipe FINE_TUNING = FeatureRecipe.parse("""
+    private static final Recipe FINE_TUNING = Recipe.parse("""
             recipe 1
             tokens
             words orders=1,2 edges=yes

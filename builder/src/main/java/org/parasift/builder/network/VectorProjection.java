@@ -8,7 +8,7 @@ import org.parasift.classify.internal.parts.network.RowProducts;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.network.QuantizedRows;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -123,7 +123,7 @@ final class VectorProjection {
         }
         long[] sorted = rows.stream().mapToLong(row -> keys[row]).toArray();
         return new SubwordVectors(
-                Idf.compact(sorted, weights, new Idf.Steps(KEY_BITS, 0, heaviest / 255)),
+                IdfTable.compact(sorted, weights, new IdfTable.Steps(KEY_BITS, 0, heaviest / 255)),
                 QuantizedRows.of(weights.length, components.length, BITS, row -> projected[row]));
     }
 

@@ -15,7 +15,7 @@ import org.parasift.classify.internal.parts.unrelated.ContentWeights;
 import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
 import org.parasift.features.internal.network.Cosines;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
@@ -72,7 +72,7 @@ final class ContentTraining {
     private void encode(List<Text> texts) {
         SplittableRandom random = new SplittableRandom(settings.seed());
         ParagraphWords words = new ParagraphWords(vocabulary);
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (Text text : texts) {
             double sampled = settings.integer(
                     text.subject() == Subject.GEOPOLITICS

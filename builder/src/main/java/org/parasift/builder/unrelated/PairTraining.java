@@ -11,7 +11,7 @@ import org.parasift.builder.unrelated.Text.Subject;
 import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.classify.internal.parts.unrelated.Wording;
 import org.parasift.classify.internal.parts.unrelated.WordingWeights;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.fit.TwoClassRegression;
 import org.parasift.train.internal.settings.Settings;
@@ -43,7 +43,7 @@ final class PairTraining {
     private void encode(List<Text> texts) {
         SplittableRandom random = new SplittableRandom(settings.seed());
         WordPairs pairs = new WordPairs();
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (Text text : texts) {
             double sampled = settings.integer(
                     text.subject() == Subject.GEOPOLITICS

@@ -28,7 +28,7 @@ import org.parasift.classify.internal.parts.unrelated.Regression;
 import org.parasift.classify.internal.parts.unrelated.StoryInputs;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
@@ -54,7 +54,7 @@ public final class UnrelatedTraining {
     private final SingleTraining otherLanguages =
             new SingleTraining("unrelated.other-languages.", Evidence.LENGTH, Evidence.WORD_WEIGHT, Evidence.INSERTION);
 
-    private final Page page = new Page();
+    private final AnalyzedPage page = new AnalyzedPage();
     private final ParagraphClassifier classifier;
     private final SubwordVectors vectors;
     private final ParagraphWords words;

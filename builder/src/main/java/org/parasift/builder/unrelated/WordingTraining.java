@@ -25,7 +25,7 @@ import org.parasift.classify.internal.parts.unrelated.WordPairs;
 import org.parasift.classify.internal.parts.unrelated.WordingModel;
 import org.parasift.classify.internal.parts.unrelated.WordingWeights;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
@@ -52,7 +52,7 @@ final class WordingTraining {
             Evidence.WORD_WEIGHT,
             Evidence.TOPIC_SCORE);
 
-    private final Page page = new Page();
+    private final AnalyzedPage page = new AnalyzedPage();
     private final WordPairs pairs = new WordPairs();
     private final ParagraphWords words;
     private final ParagraphClassifier classifier;

@@ -22,13 +22,13 @@ import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.ShapeColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.io.internal.data.AtomicFile;
 
 class StageCacheTest {
-    private static final FeatureRecipe SHAPE =
-            new FeatureRecipe(Set.of(), List.of(new ShapeColumns()), new Weighting(Weighting.Tf.COUNT, false, false));
+    private static final Recipe SHAPE =
+            new Recipe(Set.of(), List.of(new ShapeColumns()), new Weighting(Weighting.Tf.COUNT, false, false));
     private static final Model EMPTY =
             ModelImpl.linear(SHAPE, List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
 

@@ -31,7 +31,7 @@ import org.parasift.cli.internal.DropLabels;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.features.internal.encoder.EncoderException;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.data.AtomicFile;
 import org.parasift.io.internal.data.IoMessages;
@@ -147,7 +147,7 @@ public final class ModelOption {
     }
 
     /** Opens the model's sentence encoder, if it has one. It is searched for unless folders are given. */
-    public void openEncoder(FeatureRecipe recipe, List<Path> folders) {
+    public void openEncoder(Recipe recipe, List<Path> folders) {
         try {
             recipe.encoder().ifPresent(own -> own.open(folders));
         } catch (EncoderException e) {
@@ -155,7 +155,7 @@ public final class ModelOption {
         }
     }
 
-    private void applyEncoderOption(FeatureRecipe recipe, Console console) {
+    private void applyEncoderOption(Recipe recipe, Console console) {
         if (encoder != null && recipe.encoder().isEmpty()) {
             console.complain(shown() + ": the model uses no sentence encoder, so --encoder has no effect");
         } else if (opensEncoder) {
@@ -196,7 +196,7 @@ public final class ModelOption {
         refuseForMultiLabel(mostProbable ? Boolean.TRUE : null, "--most-probable");
         try (InputStream in = piped == null ? Files.newInputStream(model) : new ByteArrayInputStream(piped)) {
             MultiLabelClassifier read = MultiLabelClassifier.read(in);
-            FeatureRecipe recipe = MultiLabelModelImpl.of(read.model()).recipe();
+            Recipe recipe = MultiLabelModelImpl.of(read.model()).recipe();
             recipe.encoder().ifPresent(own -> own.searchNear(Objects.requireNonNull(model)));
             applyEncoderOption(recipe, console);
             return Optional.of(read);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -161,7 +162,7 @@ public final class CorpusDataSource implements DataSource<Label> {
         return source.getProvenance();
     }
 
-    private static org.parasift.features.internal.recipe.FeatureRecipe parsed(FeatureRecipe recipe) {
-        return org.parasift.features.internal.recipe.FeatureRecipe.parse(recipe.text());
+    private static Recipe parsed(FeatureRecipe recipe) {
+        return Recipe.parse(recipe.text());
     }
 }

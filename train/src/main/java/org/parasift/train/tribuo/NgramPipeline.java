@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.parasift.features.internal.family.WordGrams;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
@@ -42,7 +42,7 @@ public final class NgramPipeline implements TextPipeline {
     @Config(description = "Whether to scale the values of each text to unit length.")
     private boolean normalize = true;
 
-    private FeatureExtractor extractor = compile();
+    private Extractor extractor = compile();
 
     /** Creates a pipeline for words and word pairs, with sublinear counts scaled to unit length. */
     public NgramPipeline() {}
@@ -66,9 +66,9 @@ public final class NgramPipeline implements TextPipeline {
         extractor = compile();
     }
 
-    private FeatureExtractor compile() {
+    private Extractor compile() {
         Orders orders = Orders.of(IntStream.rangeClosed(1, maxOrder).toArray());
-        return new FeatureRecipe(
+        return new Recipe(
                         Set.of(),
                         List.of(new WordGrams(orders)),
                         new Weighting(Weighting.Tf.valueOf(tf.name()), false, normalize))
@@ -78,7 +78,7 @@ public final class NgramPipeline implements TextPipeline {
     /** Returns the n-grams of {@code data}, sorted by name. Unless the tag is empty, names start with it and a hyphen. */
     @Override
     public List<Feature> process(String tag, String data) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(new Article("", data, List.of(new Paragraph(0, 0, 0, data.length()))), extractor.tokenizer());
         return NamedFeatures.of(extractor, page, 0, tag.isEmpty() ? "" : tag + "-");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.Example;
@@ -60,11 +60,11 @@ class TrainerConfigTest {
         }
         TrainerSpec trainer = config(example, from, to);
         assertThat(ExtractedRows.canExport(trainer)).isTrue();
-        check(CorpusReader.readSeeds(PROJECT.resolve("seeds")).counted(), FeatureRecipe.articles(), trainer);
-        check(FitterTest.rows(150, 3), FeatureRecipe.texts().with(Weighting.TFIDF), trainer);
+        check(CorpusReader.readSeeds(PROJECT.resolve("seeds")).counted(), Recipe.articles(), trainer);
+        check(FitterTest.rows(150, 3), Recipe.texts().with(Weighting.TFIDF), trainer);
     }
 
-    private static void check(List<Example> rows, FeatureRecipe recipe, TrainerSpec trainer) throws IOException {
+    private static void check(List<Example> rows, Recipe recipe, TrainerSpec trainer) throws IOException {
         byte[] bytes = bytes(Fitter.fit(rows, recipe, trainer, 1));
         assertThat(bytes(Fitter.fit(rows, recipe, trainer, 1))).isEqualTo(bytes);
         Model model = ModelFile.read(new ByteArrayInputStream(bytes));
@@ -92,7 +92,7 @@ class TrainerConfigTest {
 
     @Test
     void provenanceNamesTheTrainerThatRan() throws IOException {
-        ExtractedRows rows = new ExtractedRows(FitterTest.rows(30, 2), FeatureRecipe.texts());
+        ExtractedRows rows = new ExtractedRows(FitterTest.rows(30, 2), Recipe.texts());
         TrainerSpec tribuos = config("sgd.xml", "", "");
         assertThat(rows.provenance(tribuos)).isEmpty();
         rows.fit(tribuos, 1);

@@ -18,8 +18,8 @@ import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.token.Tokenizer;
@@ -41,7 +41,7 @@ class VectorModelTest {
 
     @Test
     void aRecipeWithoutATableNameUsesTheNewestTable() {
-        assertThat(FeatureRecipe.parse("recipe 1\ntokens\nvectors\nweighting tf=count idf=no norm=l2")
+        assertThat(Recipe.parse("recipe 1\ntokens\nvectors\nweighting tf=count idf=no norm=l2")
                         .vectorTable()
                         .map(VectorTable::name))
                 .contains("multilingual-2");
@@ -79,12 +79,12 @@ class VectorModelTest {
         }
     }
 
-    private static FeatureRecipe recipe(VectorTable table) {
-        return new FeatureRecipe(Set.of(), List.of(new VectorColumns(table)), Weighting.BINARY);
+    private static Recipe recipe(VectorTable table) {
+        return new Recipe(Set.of(), List.of(new VectorColumns(table)), Weighting.BINARY);
     }
 
     private static float[] vector(String text) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(text, Tokenizer.standard());
         float[] vector = new float[VectorTable.builtIn().dimensions()];
         recipe(VectorTable.builtIn()).compile().fill(page, 0, vector);

@@ -29,7 +29,7 @@ import org.parasift.bench.report.TableValue;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.Model;
 import org.parasift.features.internal.encoder.EncoderException;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -198,10 +198,9 @@ public final class FewLabelsRun {
     private Map<String, Learner> systems() {
         Map<String, Learner> systems = new LinkedHashMap<>();
         systems.put(PARASIFT, FewLabelsRun::defaultRun);
-        systems.put(TF_IDF, fixed(FeatureRecipe.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
+        systems.put(TF_IDF, fixed(Recipe.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
         systems.put(
-                "Parasift, settings for large data",
-                fixed(FeatureRecipe.named("texts").orElseThrow(), TrainerSpec.USUAL));
+                "Parasift, settings for large data", fixed(Recipe.named("texts").orElseThrow(), TrainerSpec.USUAL));
         systems.put("Tribuo text pipeline", FewLabelsRun::tribuo);
         if (Programs.isInstalled("fasttext")) {
             TunedCompetitor fastText = new TunedCompetitor.Peer(
@@ -213,7 +212,7 @@ public final class FewLabelsRun {
         return systems;
     }
 
-    private static Learner fixed(FeatureRecipe recipe, TrainerSpec trainer) {
+    private static Learner fixed(Recipe recipe, TrainerSpec trainer) {
         return draw -> correct(draw, Fitter.fit(draw.train().counted(), recipe, trainer, 1));
     }
 

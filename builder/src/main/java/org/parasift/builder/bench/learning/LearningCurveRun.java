@@ -16,7 +16,7 @@ import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
@@ -97,7 +97,7 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
     }
 
     private static Model fromScratch(List<Example> rows) {
-        return Fitter.fit(rows, FeatureRecipe.articles(), TrainerSpec.USUAL, 1);
+        return Fitter.fit(rows, Recipe.articles(), TrainerSpec.USUAL, 1);
     }
 
     private static List<Decisions> score(List<Halves> halves, Function<Halves, Model> train) {

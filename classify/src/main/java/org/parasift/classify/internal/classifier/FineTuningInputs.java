@@ -7,8 +7,8 @@ import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.score.UnrelatedScorer;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /** Receives the inputs that a {@code FineTuning} has at prediction time, in order to fit one. */
 @FunctionalInterface
@@ -21,7 +21,7 @@ public interface FineTuningInputs {
      * @param features the sparse features followed by the flags of the dense features; valid during this call
      * @param sparse the number of sparse features
      */
-    void accept(int paragraph, double score, FeatureVector features, int sparse);
+    void accept(int paragraph, double score, FeatureBuffer features, int sparse);
 
     /**
      * Extracts training inputs from an article. Skips paragraphs in languages that the model does not support.
@@ -30,7 +30,7 @@ public interface FineTuningInputs {
      * @param into receives each paragraph in order
      */
     static void extract(ArticleScoring scoring, FineTuningInputs into) {
-        FeatureVector features = new FeatureVector();
+        FeatureBuffer features = new FeatureBuffer();
         Pipeline pipeline = scoring.model().pipeline();
         UnitTable table = pipeline.analyzer().analyze(scoring.article(), scoring.settings());
         for (int line = 0; line < table.lines(); line++) {
@@ -39,7 +39,7 @@ public interface FineTuningInputs {
                 scores = table.ofLine(line).scores;
             }
             if (scores.scorer() instanceof TextModelScorer scorer) {
-                Page page = scorer.text().page();
+                AnalyzedPage page = scorer.text().page();
                 pipeline.extractor().bags(page, scores.index(), features);
                 int sparse = features.size();
                 pipeline.extractor().extract(page, scores.index(), features);

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.classifier;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** Applies a model to each text of a list. */
 public final class TextLists {
@@ -16,7 +16,7 @@ public final class TextLists {
      * @param recipe the features of the model
      * @param predict a thread-safe function
      */
-    public static <T> List<T> map(List<String> texts, FeatureRecipe recipe, Function<String, T> predict) {
+    public static <T> List<T> map(List<String> texts, Recipe recipe, Function<String, T> predict) {
         Stream<String> each = recipe.encoder().isPresent() ? texts.parallelStream() : texts.stream();
         return each.map(predict).toList();
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.features.internal.encoder.EncoderReference;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 
 /** Reads and writes the sections {@code ENCD}, {@code VECS} and {@code RECP}, which hold a recipe and its encoder or custom vectors. */
 public final class RecipeSections {
     private RecipeSections() {}
 
-    public static void write(FeatureRecipe recipe, ModelWriter out) throws IOException {
+    public static void write(Recipe recipe, ModelWriter out) throws IOException {
         out.optional("ENCD", recipe.encoder().map(SentenceEncoder::reference), RecipeSections::writeEncoder);
         Optional<VectorTable> custom = recipe.vectorTable()
                 .filter(table -> !table.isBuiltIn() && recipe.encoder().isEmpty());
@@ -20,14 +20,14 @@ public final class RecipeSections {
         out.section("RECP", to -> to.writeText(recipe.toString()));
     }
 
-    public static FeatureRecipe read(ModelContainer file) {
+    public static Recipe read(ModelContainer file) {
         Optional<VectorTable> custom = file.optional("VECS", from -> VectorTable.parse(from.readBlock("vector table")));
         String text = file.required("RECP", from -> from.readText("recipe"));
         if (file.has("ENCD")) {
             SentenceEncoder encoder = new SentenceEncoder(file.required("ENCD", RecipeSections::readEncoder));
-            return FeatureRecipe.parse(text, List.of(VectorTable.ofEncoder(encoder)));
+            return Recipe.parse(text, List.of(VectorTable.ofEncoder(encoder)));
         }
-        return FeatureRecipe.parse(text, custom.stream().toList());
+        return Recipe.parse(text, custom.stream().toList());
     }
 
     private static void writeEncoder(EncoderReference encoder, ModelWriter to) throws IOException {

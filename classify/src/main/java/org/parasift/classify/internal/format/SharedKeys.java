@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /**
  * Lets the tables of one model file share their keys and index if the keys are equal. The network and the topic model list
@@ -15,9 +15,9 @@ final class SharedKeys {
     private final Map<Integer, Table> tables = new HashMap<>();
 
     /** A table with the stored form of its keys. */
-    record Table(Idf idf, ByteBuffer keys) {}
+    record Table(IdfTable idf, ByteBuffer keys) {}
 
-    synchronized void add(Idf idf, ByteBuffer keys) {
+    synchronized void add(IdfTable idf, ByteBuffer keys) {
         tables.putIfAbsent(idf.size(), new Table(idf, keys));
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.Quantization;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /** Reads and writes the {@code LINR}, {@code TEXT} and {@code IDFS} sections, which hold keys and weights. */
 public final class WeightSections {
@@ -22,7 +22,7 @@ public final class WeightSections {
     private WeightSections() {}
 
     /** Writes weights. If {@code packed} is true, 8-bit weights are compressed. */
-    public static void writeWeights(LinearWeights weights, Optional<Idf> idf, boolean packed, ModelWriter to)
+    public static void writeWeights(LinearWeights weights, Optional<IdfTable> idf, boolean packed, ModelWriter to)
             throws IOException {
         double[] bias = weights.biases();
         to.writeInt(bias.length);
@@ -60,7 +60,7 @@ public final class WeightSections {
         return bytes;
     }
 
-    public static LinearWeights readWeights(ModelReader from, Optional<Idf> idf) {
+    public static LinearWeights readWeights(ModelReader from, Optional<IdfTable> idf) {
         double[] bias = from.readDoubles(from.readCount(8, "columns"), "bias");
         int written = from.readByte("key bits");
         if (written == Long.SIZE) {
@@ -110,8 +110,8 @@ public final class WeightSections {
         from.skip((written & PACKED) != 0 ? from.readInt("packed weights") : rows * columns);
     }
 
-    public static void writeIdf(Idf idf, ModelWriter to) throws IOException {
-        Idf.Steps steps = idf.steps();
+    public static void writeIdf(IdfTable idf, ModelWriter to) throws IOException {
+        IdfTable.Steps steps = idf.steps();
         to.writeByte(steps.keyBits());
         boolean exact = steps.keyBits() == Long.SIZE;
         if (!exact) {
@@ -124,15 +124,15 @@ public final class WeightSections {
                 idf.size(), exact ? i -> to.writeFloat(idf.weight(i)) : i -> to.writeByte(steps.count(idf.weight(i))));
     }
 
-    public static Idf readIdf(ModelReader from) {
+    public static IdfTable readIdf(ModelReader from) {
         int keyBits = from.readByte("idf key bits");
         if (keyBits == Long.SIZE) {
             int rows = from.readCount(12, "idf");
-            return Idf.of(from.readLongs(rows, "idf keys"), from.readFloats(rows, "idf weights"));
+            return IdfTable.of(from.readLongs(rows, "idf keys"), from.readFloats(rows, "idf weights"));
         }
         int known = new Quantization(keyBits, List.of()).keyBits();
         float[] range = from.readFloats(2, "idf range");
-        Idf.Steps steps = new Idf.Steps(known, range[0], range[1]);
+        IdfTable.Steps steps = new IdfTable.Steps(known, range[0], range[1]);
         if (!Float.isFinite(steps.weight(255)) || !(steps.step() >= 0)) {
             throw new ModelFormatException("idf from " + steps.least() + " in steps of " + steps.step());
         }
@@ -145,12 +145,12 @@ public final class WeightSections {
         }
         long[] keys = readKeys(rows, keyBits, from);
         stored.limit(stored.limit() - from.rest().limit());
-        Idf idf = Idf.compact(keys, readIdfWeights(rows, steps, from), steps);
+        IdfTable idf = IdfTable.compact(keys, readIdfWeights(rows, steps, from), steps);
         from.sharedKeys().add(idf, stored);
         return idf;
     }
 
-    private static float[] readIdfWeights(int rows, Idf.Steps steps, ModelReader from) {
+    private static float[] readIdfWeights(int rows, IdfTable.Steps steps, ModelReader from) {
         byte[] counts = from.readBytes(rows, "idf weights");
         float[] weights = new float[rows];
         for (int i = 0; i < rows; i++) {

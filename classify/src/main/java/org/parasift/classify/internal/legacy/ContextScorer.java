@@ -18,8 +18,8 @@ import org.parasift.classify.internal.math.tree.UsedColumns;
 import org.parasift.classify.internal.parts.markup.PlaceColumns;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.text.Buffers;
 
 /**
@@ -39,8 +39,8 @@ public final class ContextScorer implements Scorer.Worker {
     /** With all first-stage scores below this, a paragraph is settled as story text; that holds for a third of all. */
     private static final double SETTLED = -6;
 
-    private final FeatureExtractor extractor;
-    private final Page page;
+    private final Extractor extractor;
+    private final AnalyzedPage page;
     private final Ensemble trees;
     private final @Nullable RunSmoothing smoothing;
     private final @Nullable Ensemble second;
@@ -79,8 +79,8 @@ public final class ContextScorer implements Scorer.Worker {
             Optional<RunSmoothing> smoothing,
             Optional<Ensemble> second,
             StorySentenceRule storySentences,
-            FeatureExtractor extractor,
-            Page page) {
+            Extractor extractor,
+            AnalyzedPage page) {
         this.extractor = extractor;
         this.page = page;
         this.trees = trees;

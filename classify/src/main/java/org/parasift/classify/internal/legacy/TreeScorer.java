@@ -18,8 +18,8 @@ import org.parasift.classify.internal.pipeline.score.BoostedScorer;
 import org.parasift.classify.internal.pipeline.score.PreparedText;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
 
 /**
  * Scores paragraphs with trees over the columns of a recipe; see {@link ContextScorer}.
@@ -112,12 +112,12 @@ public record TreeScorer(
     }
 
     @Override
-    public ContextScorer worker(FeatureExtractor extractor, PreparedText text) {
+    public ContextScorer worker(Extractor extractor, PreparedText text) {
         return worker(extractor, text.page());
     }
 
     /** Creates the state of one thread, for the texts that are opened in a page. */
-    public ContextScorer worker(FeatureExtractor extractor, Page page) {
+    public ContextScorer worker(Extractor extractor, AnalyzedPage page) {
         return new ContextScorer(trees, smoothing, second, storySentences, extractor, page);
     }
 }

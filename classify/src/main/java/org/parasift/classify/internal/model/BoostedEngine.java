@@ -10,7 +10,7 @@ import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.pipeline.score.BoostedScorer;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** A general text classifier with boosted trees over the recipe's dense features, from Tribuo's XGBoost trainer. */
 public final class BoostedEngine extends Engine {
@@ -23,7 +23,7 @@ public final class BoostedEngine extends Engine {
     }
 
     /** Creates an engine from trees with one output per label, to which softmax applies. */
-    public static BoostedEngine of(FeatureRecipe recipe, List<String> labels, Trees trees) {
+    public static BoostedEngine of(Recipe recipe, List<String> labels, Trees trees) {
         Trees own = labels.size() == 2 && trees.outputs() == 2 ? trees.difference() : trees;
         return new BoostedEngine(new CommonParts(recipe, labels, Link.SOFTMAX, Knowledge.NONE), own.ensemble());
     }

@@ -15,7 +15,7 @@ import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.pipeline.score.Scorer;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /**
  * The parts that a model of every kind has, besides its scorer.
@@ -26,7 +26,7 @@ import org.parasift.features.internal.recipe.FeatureRecipe;
  * @param omitted the hand-set rules that are switched off
  */
 public record CommonParts(
-        FeatureRecipe recipe,
+        Recipe recipe,
         List<String> labels,
         Link link,
         Knowledge knowledge,
@@ -46,13 +46,13 @@ public record CommonParts(
     }
 
     /** Creates the parts of a newly trained model. */
-    public CommonParts(FeatureRecipe recipe, List<String> labels, Link link, Knowledge knowledge) {
+    public CommonParts(Recipe recipe, List<String> labels, Link link, Knowledge knowledge) {
         this(recipe, labels, link, knowledge, null, Set.of());
     }
 
     /** Reads the parts. The link is stored with the scorer, so the caller sets it. */
     public static CommonParts read(ModelContainer file) {
-        FeatureRecipe recipe = RecipeSections.read(file);
+        Recipe recipe = RecipeSections.read(file);
         List<String> labels = file.required("LABL", from -> from.readTexts("labels"));
         Knowledge knowledge = new Knowledge(
                 file.optional("IDFS", WeightSections::readIdf),

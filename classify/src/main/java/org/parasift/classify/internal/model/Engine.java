@@ -14,7 +14,7 @@ import org.parasift.classify.internal.pipeline.GeneralPasses;
 import org.parasift.classify.internal.pipeline.PassFactory;
 import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
 import org.parasift.classify.internal.pipeline.score.Scorer;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 
 /**
  * One kind of model: its trained parts, the checks that they match, their sections in a file and the passes that apply
@@ -159,7 +159,7 @@ public abstract class Engine {
         return stored;
     }
 
-    protected Optional<LanguageDetector> languageDetector(FeatureExtractor extractor) {
+    protected Optional<LanguageDetector> languageDetector(Extractor extractor) {
         return Optional.empty();
     }
 

@@ -28,7 +28,7 @@ import org.parasift.classify.internal.parts.unrelated.SingleTextModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /**
  * Implements {@link Model}, and gives Parasift's other modules its parts. The {@link Engine} holds all that depends on the
@@ -73,13 +73,13 @@ public final class ModelImpl extends Model {
 
     /** Creates a linear model whose features use no learned tables. */
     public static ModelImpl linear(
-            FeatureRecipe recipe, List<String> labels, Link link, double[] bias, long[] keys, double[] weights) {
+            Recipe recipe, List<String> labels, Link link, double[] bias, long[] keys, double[] weights) {
         return linear(recipe, labels, link, bias, keys, weights, Knowledge.NONE);
     }
 
     /** Creates a linear model from an array of weights; see {@link LinearEngine#of}. */
     public static ModelImpl linear(
-            FeatureRecipe recipe,
+            Recipe recipe,
             List<String> labels,
             Link link,
             double[] bias,
@@ -128,7 +128,7 @@ public final class ModelImpl extends Model {
         return recipe().toString();
     }
 
-    public FeatureRecipe recipe() {
+    public Recipe recipe() {
         return engine.common().recipe();
     }
 

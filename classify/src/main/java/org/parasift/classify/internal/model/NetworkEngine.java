@@ -13,7 +13,7 @@ import org.parasift.classify.internal.pipeline.PassFactory;
 import org.parasift.classify.internal.pipeline.score.MarkupScorer;
 import org.parasift.classify.internal.pipeline.score.NetworkScorer;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** A news model in which one network scores every language and layout, as in the built-in model. */
 public final class NetworkEngine extends NewsEngine {
@@ -39,7 +39,7 @@ public final class NetworkEngine extends NewsEngine {
      * @param recipe the features that fine-tuning may use
      * @param news the language identifier and the segment model that the network was trained with, and any topic model
      */
-    public static NetworkEngine of(Network network, FeatureRecipe recipe, NewsParts news) {
+    public static NetworkEngine of(Network network, Recipe recipe, NewsParts news) {
         return new NetworkEngine(
                 new CommonParts(recipe, MarkupScorer.LABELS, Link.EITHER, Knowledge.NONE),
                 new NetworkScorer(network, NetworkSwitches.ALL),

@@ -8,7 +8,7 @@ import org.parasift.classify.internal.parts.language.LanguageCheck;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
 import org.parasift.classify.internal.parts.language.RuleBasedDetector;
 import org.parasift.classify.internal.pipeline.score.Scorer;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 
 /** A model that separates story from spam, and reads each paragraph in the context of its article. */
 public abstract class NewsEngine extends Engine {
@@ -71,7 +71,7 @@ public abstract class NewsEngine extends Engine {
     }
 
     @Override
-    protected Optional<LanguageDetector> languageDetector(FeatureExtractor extractor) {
+    protected Optional<LanguageDetector> languageDetector(Extractor extractor) {
         LanguageDetector learned = news.languageId();
         if (learned != null) {
             return Optional.of(learned);

@@ -16,7 +16,7 @@ import org.parasift.classify.internal.pipeline.score.RecurringLines;
 import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
 import org.parasift.classify.internal.pipeline.score.TextModel;
 import org.parasift.features.internal.family.MemoryColumns;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 
 /** Compiles an engine for prediction, and creates the analyzers that use it. Immutable and thread-safe. */
 public final class Pipeline {
@@ -61,7 +61,7 @@ public final class Pipeline {
 
     private static TextModel textModel(Engine engine, ModelMetadata metadata) {
         CommonParts common = engine.common();
-        FeatureExtractor extractor = common.recipe().compile(common.knowledge());
+        Extractor extractor = common.recipe().compile(common.knowledge());
         engine.scorer().requireColumns(extractor.columns());
         OutputLayer outputLayer = new OutputLayer(
                 common.labels(),
@@ -104,7 +104,7 @@ public final class Pipeline {
         return new Analyzer(passes, compiled);
     }
 
-    public FeatureExtractor extractor() {
+    public Extractor extractor() {
         return compiled.text().extractor();
     }
 

@@ -10,7 +10,7 @@ import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.TextScorer;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /**
  * Computes several linear scores of a paragraph's words, which trees use as dense features. Immutable and thread-safe.
@@ -56,7 +56,7 @@ public final class TextScores implements TextScorer {
     }
 
     @Override
-    public void score(FeatureVector bag, double[] into) {
+    public void score(FeatureBuffer bag, double[] into) {
         weights.score(bag, into);
     }
 

@@ -17,8 +17,8 @@ import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.topic.SubwordModel;
 import org.parasift.classify.internal.parts.topic.TopicClassifier;
 import org.parasift.classify.internal.parts.topic.TopicScorer;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -58,11 +58,12 @@ public final class TopicModel {
      * @param review the probability below which an article is marked for review
      * @return the model
      */
-    public static TopicModel of(double bias, long[] keys, double[] weights, Idf idf, double threshold, double review) {
+    public static TopicModel of(
+            double bias, long[] keys, double[] weights, IdfTable idf, double threshold, double review) {
         return of(LinearWeights.sorted(new double[] {bias}, keys, weights), idf, threshold, review);
     }
 
-    private static TopicModel of(LinearWeights weights, Idf idf, double threshold, double review) {
+    private static TopicModel of(LinearWeights weights, IdfTable idf, double threshold, double review) {
         return new TopicModel(DEFAULT_NAME, new TopicClassifier(weights.sharing(idf), idf, null, threshold, review));
     }
 
@@ -74,7 +75,7 @@ public final class TopicModel {
      * @return the topic
      */
     public Topic classify(Article article, String title) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(article, Tokenizer.standard());
         SubwordModel subwords = classifier.subwords();
         String language = subwords == null
@@ -205,7 +206,7 @@ public final class TopicModel {
     static TopicModel read(ModelReader from) {
         double threshold = from.readDouble("topic threshold");
         double review = from.readDouble("topic review threshold");
-        Idf idf = WeightSections.readIdf(from);
+        IdfTable idf = WeightSections.readIdf(from);
         return of(WeightSections.readWeights(from, Optional.of(idf)), idf, threshold, review);
     }
 }

@@ -19,9 +19,9 @@ import org.parasift.classify.internal.pipeline.unit.ArticleAnalyzer;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.text.Article;
 
 /**
@@ -37,8 +37,8 @@ final class TaughtBlockPass implements Pass {
     private final PageTuning labelled;
     private final Supplier<ArticleAnalyzer> analyzers;
     private final TemplateKeys keys = new TemplateKeys();
-    private final Page block = new Page();
-    private final FeatureVector words = new FeatureVector();
+    private final AnalyzedPage block = new AnalyzedPage();
+    private final FeatureBuffer words = new FeatureBuffer();
 
     /** Reads the text. The page's own analyzer cannot, because its table of the story is still in use. */
     private @Nullable ArticleAnalyzer analyzer;
@@ -116,7 +116,7 @@ final class TaughtBlockPass implements Pass {
     private double change(String text) {
         for (ScoreAdjustment adjustment : model.text().adjustments()) {
             if (adjustment instanceof Correction correction) {
-                FeatureExtractor extractor = model.text().extractor();
+                Extractor extractor = model.text().extractor();
                 block.open(text, extractor.tokenizer());
                 extractor.bags(block, 0, words);
                 return correction.change(words);

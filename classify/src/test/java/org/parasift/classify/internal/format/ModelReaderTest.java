@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.WeightChanges;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 class ModelReaderTest {
     private static final long[] KEYS = {1L << 24, 200L << 24, 1L << 62};
@@ -75,7 +75,8 @@ class ModelReaderTest {
     @ValueSource(booleans = {false, true})
     void anIdfIsSkippedInEveryEncoding(boolean compact) throws IOException {
         float[] weights = {1, 2, 3};
-        Idf idf = compact ? Idf.compact(KEYS, weights, new Idf.Steps(40, 0, 1)) : Idf.of(KEYS, weights);
+        IdfTable idf =
+                compact ? IdfTable.compact(KEYS, weights, new IdfTable.Steps(40, 0, 1)) : IdfTable.of(KEYS, weights);
         ModelReader from = written(to -> WeightSections.writeIdf(idf, to));
         assertThat(WeightSections.skipIdf(from)).isEqualTo(KEYS.length);
         assertThat(from.hasMore()).isFalse();

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 class SharedKeysTest {
-    private static Idf table(long lastKey, float lastWeight) {
-        return Idf.compact(new long[] {1L << 40, lastKey}, new float[] {1, lastWeight}, new Idf.Steps(40, 0, 1));
+    private static IdfTable table(long lastKey, float lastWeight) {
+        return IdfTable.compact(
+                new long[] {1L << 40, lastKey}, new float[] {1, lastWeight}, new IdfTable.Steps(40, 0, 1));
     }
 
     @Test
@@ -21,9 +22,9 @@ class SharedKeysTest {
         WeightSections.writeIdf(table(3L << 40, 7), writer);
         ModelReader reader = new ModelReader(bytes.toByteArray(), bytes.size());
 
-        Idf first = WeightSections.readIdf(reader);
-        Idf same = WeightSections.readIdf(reader);
-        Idf other = WeightSections.readIdf(reader);
+        IdfTable first = WeightSections.readIdf(reader);
+        IdfTable same = WeightSections.readIdf(reader);
+        IdfTable other = WeightSections.readIdf(reader);
 
         assertThat(same.table()).isSameAs(first.table());
         assertThat(first.weight(first.table().row(2L << 40))).isEqualTo(5);

@@ -20,7 +20,7 @@ import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.file.ModelSections;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 
 class FineTuningTest {
@@ -135,7 +135,7 @@ class FineTuningTest {
     @Test
     void linearModelsAreRefused() {
         ModelImpl linear = ModelImpl.linear(
-                FeatureRecipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
+                Recipe.texts(), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
         assertThat(linear.fineTuned(random(1, 1))).isEmpty();
         assertThatThrownBy(() -> TreeParts.corrected(linear, random(1, 1)))
                 .hasMessageContaining("requires trees or a network");

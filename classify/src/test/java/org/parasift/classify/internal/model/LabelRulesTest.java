@@ -12,10 +12,10 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.Session;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.file.ModelSections;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 class LabelRulesTest {
 
@@ -25,11 +25,11 @@ class LabelRulesTest {
     private static final Model MODEL = model();
 
     private static Model model() {
-        FeatureRecipe recipe = FeatureRecipe.texts();
-        FeatureExtractor extractor = recipe.compile();
-        Page page = new Page();
+        Recipe recipe = Recipe.texts();
+        Extractor extractor = recipe.compile();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(TEXT, extractor.tokenizer());
-        FeatureVector features = new FeatureVector();
+        FeatureBuffer features = new FeatureBuffer();
         extractor.extract(page, 0, features);
         return ModelImpl.linear(
                 recipe,

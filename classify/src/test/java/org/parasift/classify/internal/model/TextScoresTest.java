@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.text.Article;
 
 class TextScoresTest {
@@ -31,21 +31,20 @@ class TextScoresTest {
         }
         Article article = Article.of("a", paragraphs);
         String bags = "recipe 1\ntokens\nwords orders=1,2 edges=yes\n";
-        FeatureExtractor wholeArticles = FeatureRecipe.parse(bags + "weighting tf=binary idf=no norm=none")
+        Extractor wholeArticles = Recipe.parse(bags + "weighting tf=binary idf=no norm=none")
                 .ofWholeArticles()
                 .compile();
         for (String weighting : List.of("tf=count idf=no norm=l2", "tf=sublinear idf=no norm=none")) {
             for (List<String> names : List.of(List.of("x", "y", "z"), List.of("x", "y"))) {
                 String recipe =
                         bags + "text-scores names=" + String.join(",", names) + " article=y\nweighting " + weighting;
-                FeatureExtractor plain =
-                        FeatureRecipe.parse(bags + "weighting " + weighting).compile(Knowledge.NONE);
+                Extractor plain = Recipe.parse(bags + "weighting " + weighting).compile(Knowledge.NONE);
                 TextScores exact = scores(names, plain, article, random);
                 for (TextScores scores : List.of(exact, exact.compact(500))) {
-                    FeatureExtractor extractor = FeatureRecipe.parse(recipe).compile(Knowledge.NONE.with(scores));
-                    Page page = new Page();
+                    Extractor extractor = Recipe.parse(recipe).compile(Knowledge.NONE.with(scores));
+                    AnalyzedPage page = new AnalyzedPage();
                     page.open(article, extractor.tokenizer());
-                    FeatureVector vector = new FeatureVector();
+                    FeatureBuffer vector = new FeatureBuffer();
                     float[] row = new float[extractor.columns().size()];
                     for (int p = 0; p < page.paragraphs(); p++) {
                         extractor.fill(page, p, row);
@@ -63,7 +62,7 @@ class TextScoresTest {
         }
     }
 
-    private static float score(FeatureVector vector, LinearWeights weights, int score) {
+    private static float score(FeatureBuffer vector, LinearWeights weights, int score) {
         double sum = weights.biases()[score];
         for (int i = 0; i < vector.size(); i++) {
             sum += (double) vector.value(i) * weights.weightOf(vector.key(i), score);
@@ -72,10 +71,10 @@ class TextScoresTest {
     }
 
     /** Creates scores with weights for half of an article's features. */
-    private static TextScores scores(List<String> names, FeatureExtractor extractor, Article article, Random random) {
-        Page page = new Page();
+    private static TextScores scores(List<String> names, Extractor extractor, Article article, Random random) {
+        AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
-        FeatureVector vector = new FeatureVector();
+        FeatureBuffer vector = new FeatureBuffer();
         Set<Long> keys = new TreeSet<>();
         for (int p = 0; p < page.paragraphs(); p++) {
             extractor.bags(page, p, vector);

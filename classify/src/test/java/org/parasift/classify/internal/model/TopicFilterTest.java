@@ -20,8 +20,8 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.classifier.ArticleContext;
 import org.parasift.classify.internal.model.file.ModelSections;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
@@ -40,12 +40,12 @@ class TopicFilterTest {
     private static TopicModel twoWords() {
         long[] keys = Stream.of("sanctions", "cricket")
                 .mapToLong(word -> {
-                    Page page = new Page();
+                    AnalyzedPage page = new AnalyzedPage();
                     page.open(word, Tokenizer.standard());
                     return new ArticleWords().count(page, "").key(0);
                 })
                 .toArray();
-        return TopicModel.of(-1, keys, new double[] {6, -6}, Idf.of(keys, new float[] {1, 1}), 0.1, 0.5);
+        return TopicModel.of(-1, keys, new double[] {6, -6}, IdfTable.of(keys, new float[] {1, 1}), 0.1, 0.5);
     }
 
     private static Topic.Status status(CleanedArticle result) {

@@ -14,7 +14,7 @@ import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.Console;
 import org.parasift.features.internal.family.FeatureFamily;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.document.InputDocument;
 import org.parasift.io.internal.read.RowInContext;
 import org.parasift.io.internal.write.PredictedRows;
@@ -40,7 +40,7 @@ sealed interface TextPredictor {
     Map<String, String> manifest();
 
     /** Returns the features that the model reads. */
-    default FeatureRecipe recipe() {
+    default Recipe recipe() {
         return this instanceof MultiLabel multi
                 ? MultiLabelModelImpl.of(multi.classifier().model()).recipe()
                 : ModelImpl.of(((SingleLabel) this).classifier().model()).recipe();

@@ -24,7 +24,7 @@ import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.TrainingText;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.data.JsonWriter;
 import org.parasift.io.internal.numerals.NumberFormats;
 import picocli.CommandLine.Command;
@@ -95,7 +95,7 @@ public final class InspectCommand extends BaseCommand {
         return isBrief() ? ModelSummary.labels(labels) : String.join(", ", labels);
     }
 
-    private void writeJson(List<String> labels, boolean multiLabel, FeatureRecipe recipe, Map<String, String> manifest)
+    private void writeJson(List<String> labels, boolean multiLabel, Recipe recipe, Map<String, String> manifest)
             throws IOException {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("labels", labels);
@@ -159,7 +159,7 @@ public final class InspectCommand extends BaseCommand {
         console.out().write(text.append(isBrief() ? ModelSummary.MORE : ""));
     }
 
-    private static String provenance(FeatureRecipe recipe, Map<String, String> manifest) {
+    private static String provenance(Recipe recipe, Map<String, String> manifest) {
         StringBuilder text = new StringBuilder();
         text.append("\nrecipe\n").append(recipe.toString().indent(2));
         text.append("\nmanifest\n");

@@ -6,7 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
@@ -81,7 +81,7 @@ final class CandidateOptions {
         @Override
         public NamedRecipe convert(String value) {
             try {
-                Optional<FeatureRecipe> named = FeatureRecipe.named(value);
+                Optional<Recipe> named = Recipe.named(value);
                 return new NamedRecipe(value, named.isPresent() ? named.get() : read(Path.of(value)));
             } catch (IOException e) {
                 throw new TypeConversionException("recipe '" + value + "' (expected articles, texts, words or a file)");
@@ -90,8 +90,8 @@ final class CandidateOptions {
             }
         }
 
-        private static FeatureRecipe read(Path file) throws IOException {
-            FeatureRecipe recipe = FeatureRecipe.parse(Files.readString(file));
+        private static Recipe read(Path file) throws IOException {
+            Recipe recipe = Recipe.parse(Files.readString(file));
             recipe.compile(); // refuses the families of tree models, whose learned data this option cannot supply
             return recipe;
         }

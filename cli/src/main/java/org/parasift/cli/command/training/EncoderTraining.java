@@ -7,7 +7,7 @@ import org.parasift.cli.internal.encoder.EncoderMessages;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
@@ -42,7 +42,7 @@ final class EncoderTraining {
     }
 
     /** Returns the summary's lines about the encoder, given the recipe of the saved model; nothing if none is open. */
-    String summary(FeatureRecipe saved) {
+    String summary(Recipe saved) {
         if (encoder == null) {
             return "";
         }

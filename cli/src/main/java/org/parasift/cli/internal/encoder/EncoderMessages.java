@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.numerals.NumberFormats;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -14,7 +14,7 @@ public final class EncoderMessages {
     private EncoderMessages() {}
 
     /** Encodes the labelled texts that a model is about to score, with progress and the number of truncated ones. */
-    public static void encode(Console console, FeatureRecipe recipe, Corpus corpus) {
+    public static void encode(Console console, Recipe recipe, Corpus corpus) {
         recipe.encoder().ifPresent(encoder -> {
             try (ProgressBar bar = new ProgressBar(console, false)) {
                 encoder.encodeAll(texts(corpus), progress(bar));
@@ -24,14 +24,14 @@ public final class EncoderMessages {
     }
 
     /** Counts the truncated texts. */
-    public static void warnIfTruncated(Console console, FeatureRecipe recipe) {
+    public static void warnIfTruncated(Console console, Recipe recipe) {
         recipe.encoder()
                 .filter(encoder -> encoder.truncated() > 0)
                 .ifPresent(encoder -> console.complain(truncation(encoder)));
     }
 
     /** States the length limit, for a command that scores a paragraph several times and so cannot count the truncated ones. */
-    public static void stateLimit(Console console, FeatureRecipe recipe) {
+    public static void stateLimit(Console console, Recipe recipe) {
         recipe.encoder()
                 .ifPresent(encoder ->
                         console.say("encoder   " + encoder.reference().name() + " reads only the first "

@@ -23,9 +23,9 @@ import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.cli.Run;
 import org.parasift.cli.testing.Browser;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.io.internal.write.Csv;
 
 /** Tests how {@code clean} shows its doubts, with a model whose scores are fixed and whose drop label is not spam. */
@@ -52,10 +52,9 @@ class DoubtfulParagraphsTest {
 
     @BeforeEach
     void writeModel() throws IOException {
-        FeatureRecipe recipe =
-                FeatureRecipe.parse("recipe 1\ntokens\nwords orders=1\nweighting tf=binary idf=no norm=none\n");
-        FeatureExtractor extractor = recipe.compile();
-        FeatureNames names = extractor.names("talks perhaps maybe offer sale casino");
+        Recipe recipe = Recipe.parse("recipe 1\ntokens\nwords orders=1\nweighting tf=binary idf=no norm=none\n");
+        Extractor extractor = recipe.compile();
+        KeyNames names = extractor.names("talks perhaps maybe offer sale casino");
         long[] keys = names.byKey().keySet().stream().mapToLong(Long::longValue).toArray();
         double[] weights = names.byKey().values().stream()
                 .flatMapToDouble(name -> DoubleStream.of(LOG_ODDS.getOrDefault(name, 0.0), 0))

@@ -17,7 +17,7 @@ import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.cli.Run;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /** A decision or refusal that would surprise comes with its reason. */
 class ReasonsTest {
@@ -34,7 +34,7 @@ class ReasonsTest {
     @Test
     void classifySaysThatTheTopicIsDoubtful() throws IOException {
         long[] keys = {1};
-        TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, Idf.of(keys, new float[] {1}), 0.1, 0.9);
+        TopicModel undecided = TopicModel.of(0, keys, new double[] {0}, IdfTable.of(keys, new float[] {1}), 0.1, 0.9);
         Path model = Files.write(
                 root.resolve("undecided.psm"),
                 ModelOption.bytes(

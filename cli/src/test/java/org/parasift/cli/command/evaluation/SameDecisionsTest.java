@@ -26,7 +26,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Run;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -87,8 +87,7 @@ class SameDecisionsTest {
                         .withManifest(Map.of()),
                 news);
         Path linear = root.resolve("linear.psm");
-        Model fitted =
-                Fitter.fit(CorpusReader.readSeeds(Run.SEEDS).counted(), FeatureRecipe.texts(), TrainerSpec.USUAL, seed);
+        Model fitted = Fitter.fit(CorpusReader.readSeeds(Run.SEEDS).counted(), Recipe.texts(), TrainerSpec.USUAL, seed);
         ModelFile.write(fitted.withPolicy(new DecisionPolicy("spam", 0.05, 0.05)), linear);
 
         JsonNode comparison = json("compare", news, linear, data).path("f1");

@@ -1,9 +1,9 @@
 package org.parasift.features.internal.family;
 
 import java.util.List;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.features.internal.sparse.NGrams;
 import org.parasift.features.internal.sparse.Orders;
 
@@ -19,12 +19,12 @@ public record CharGrams(Orders orders) implements SparseFamily {
     }
 
     @Override
-    public void count(Page page, int paragraph, FeatureVector into) {
+    public void count(AnalyzedPage page, int paragraph, FeatureBuffer into) {
         NGrams.countChars(orders, page.text(), paragraph, into);
     }
 
     @Override
-    public void names(Page page, int paragraph, List<String> words, FeatureNames into) {
+    public void names(AnalyzedPage page, int paragraph, List<String> words, KeyNames into) {
         NGrams.nameChars(orders, page.text(), paragraph, into);
     }
 }

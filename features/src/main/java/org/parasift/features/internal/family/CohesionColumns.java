@@ -2,7 +2,7 @@ package org.parasift.features.internal.family;
 
 import java.util.List;
 import org.parasift.features.internal.cohesion.LexicalCohesion;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ContentWords;
 
 /**
@@ -51,7 +51,7 @@ public record CohesionColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         ContentWords content = page.contentWords();
         LexicalCohesion cohesion = page.lexicalCohesion();
         int own = content.isProse(paragraph) ? 1 : 0;

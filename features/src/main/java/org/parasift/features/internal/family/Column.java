@@ -2,8 +2,8 @@ package org.parasift.features.internal.family;
 
 import java.util.Arrays;
 import org.parasift.features.internal.hash.FeatureKeys;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /**
  * A dense feature: a named number that every paragraph has.
@@ -56,7 +56,7 @@ public final class Column {
     }
 
     /** Adds the indicator features of a value. */
-    public void flags(float value, FeatureVector into) {
+    public void flags(float value, FeatureBuffer into) {
         if (limits.length == 0) {
             if (value != 0) {
                 into.add(flagKeys[0], continuous ? value : 1);
@@ -69,7 +69,7 @@ public final class Column {
     }
 
     /** Adds the names of all indicator features. */
-    public void names(FeatureNames into) {
+    public void names(KeyNames into) {
         for (int i = 0; i < flagKeys.length; i++) {
             into.put(flagKeys[i], flagNames[i]);
         }

@@ -3,7 +3,7 @@ package org.parasift.features.internal.family;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.Vocabulary;
 import org.parasift.features.internal.text.WordLists;
@@ -38,7 +38,7 @@ public record CueColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         ArticleText text = page.text();
         Vocabulary vocabulary = page.vocabulary();
         int first = text.firstToken(paragraph);

@@ -2,7 +2,7 @@ package org.parasift.features.internal.family;
 
 import java.util.List;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /** A family of dense features: named numbers that every paragraph has. */
 public interface DenseFamily extends FeatureFamily {
@@ -25,5 +25,5 @@ public interface DenseFamily extends FeatureFamily {
      * @param into the destination
      * @param at the index of the first value in {@code into}
      */
-    void fill(Page page, int paragraph, float[] into, int at);
+    void fill(AnalyzedPage page, int paragraph, float[] into, int at);
 }

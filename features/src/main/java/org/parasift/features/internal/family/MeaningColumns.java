@@ -3,7 +3,7 @@ package org.parasift.features.internal.family;
 import java.util.List;
 import org.parasift.features.internal.cohesion.SemanticCohesion;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /** Measures the semantic similarity of a paragraph to its article, as cosines of learned vectors. */
 public record MeaningColumns() implements DenseFamily {
@@ -36,7 +36,7 @@ public record MeaningColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         SemanticCohesion cohesion = page.semanticCohesion();
         into[at++] = cohesion.withRest(paragraph);
         into[at++] = cohesion.withPrevious(paragraph);

@@ -2,7 +2,7 @@ package org.parasift.features.internal.family;
 
 import java.util.List;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.LineCounts;
 import org.parasift.features.internal.text.LineKeys;
 
@@ -32,7 +32,7 @@ public record MemoryColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         LineCounts seen = page.seenLines();
         fill(seen, seen.row(LineKeys.line(page.text(), paragraph)), into, at);
         fill(seen, seen.row(LineKeys.template(page.text(), paragraph)), into, at + 2);

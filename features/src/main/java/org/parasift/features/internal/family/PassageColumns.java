@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.features.internal.cohesion.OutlierPassages;
 import org.parasift.features.internal.cohesion.PassageCohesion;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /**
  * Describes the passage of one to four paragraphs around a paragraph that is least similar to the rest of the article.
@@ -35,7 +35,7 @@ public record PassageColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         PassageCohesion cohesion = page.passageCohesion();
         OutlierPassages byWords = cohesion.byWords();
         OutlierPassages byMeaning = cohesion.byMeaning();

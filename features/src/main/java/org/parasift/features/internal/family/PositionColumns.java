@@ -1,7 +1,7 @@
 package org.parasift.features.internal.family;
 
 import java.util.List;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.ParagraphLayout;
 
@@ -48,7 +48,7 @@ public record PositionColumns(boolean blocks) implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         ArticleText text = page.text();
         ParagraphLayout layout = page.layout();
         int size = text.paragraphs();

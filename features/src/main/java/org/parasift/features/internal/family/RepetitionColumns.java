@@ -3,7 +3,7 @@ package org.parasift.features.internal.family;
 import java.util.List;
 import org.parasift.features.internal.cohesion.DuplicateText;
 import org.parasift.features.internal.cohesion.ParagraphOverlap;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /** Measures how much of a paragraph is repeated elsewhere: the whole line, its trigrams or its content words. */
 public record RepetitionColumns() implements DenseFamily {
@@ -36,7 +36,7 @@ public record RepetitionColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         DuplicateText duplicates = page.duplicates();
         ParagraphOverlap trigrams = duplicates.trigrams();
         ParagraphOverlap words = duplicates.words();

@@ -1,7 +1,7 @@
 package org.parasift.features.internal.family;
 
 import java.util.List;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ParagraphLayout;
 
 /** Describes the run of consecutive headlines around a paragraph. Lists of links to other articles form such runs. */
@@ -26,7 +26,7 @@ public record RunColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         ParagraphLayout layout = page.layout();
         boolean headline = layout.headline(paragraph);
         int first = paragraph;

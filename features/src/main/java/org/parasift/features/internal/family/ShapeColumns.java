@@ -3,7 +3,7 @@ package org.parasift.features.internal.family;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.ParagraphLayout;
 import org.parasift.features.internal.text.ParagraphLayout.Beginning;
@@ -69,7 +69,7 @@ public record ShapeColumns() implements DenseFamily {
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         ArticleText text = page.text();
         ParagraphLayout layout = page.layout();
         ShapeCounter counts = page.shapeCounter();

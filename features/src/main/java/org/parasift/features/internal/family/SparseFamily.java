@@ -1,9 +1,9 @@
 package org.parasift.features.internal.family;
 
 import java.util.List;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.features.internal.sparse.Weighting;
 
 /**
@@ -23,7 +23,7 @@ public interface SparseFamily extends FeatureFamily {
      * @param paragraph the index of the paragraph
      * @param into the vector to add to
      */
-    void count(Page page, int paragraph, FeatureVector into);
+    void count(AnalyzedPage page, int paragraph, FeatureBuffer into);
 
     /**
      * Adds the names of the features that {@link #count} finds.
@@ -33,5 +33,5 @@ public interface SparseFamily extends FeatureFamily {
      * @param words the folded text of the paragraph's tokens
      * @param into the collection to add to
      */
-    void names(Page page, int paragraph, List<String> words, FeatureNames into);
+    void names(AnalyzedPage page, int paragraph, List<String> words, KeyNames into);
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.TextScorer;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.page.ArticleScores;
-import org.parasift.features.internal.page.Page;
 
 /**
  * The scores of linear n-gram models for the paragraph, its article and its neighbours.
@@ -82,7 +82,7 @@ public record TextScoreColumns(List<String> names, List<String> article, List<St
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         ArticleScores scores = page.scores();
         int next = at;
         for (int score = 0; score < names.size(); score++) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.vectors.VectorTable;
 
@@ -61,7 +61,7 @@ public record VectorColumns(VectorTable table, double scale, boolean signed) imp
     }
 
     @Override
-    public void fill(Page page, int paragraph, float[] into, int at) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into, int at) {
         fillSigned(page.text(), paragraph, into, at);
         if (!signed) {
             splitBySign(table.dimensions(), into, at);

@@ -1,9 +1,9 @@
 package org.parasift.features.internal.family;
 
 import java.util.List;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.features.internal.sparse.NGrams;
 import org.parasift.features.internal.sparse.Orders;
 
@@ -30,7 +30,7 @@ public record WordGrams(Orders orders, boolean edges) implements SparseFamily {
     }
 
     @Override
-    public void count(Page page, int paragraph, FeatureVector into) {
+    public void count(AnalyzedPage page, int paragraph, FeatureBuffer into) {
         NGrams.countWords(orders, page.text(), paragraph, into);
         if (edges) {
             NGrams.countEdges(orders, page.text(), paragraph, into);
@@ -38,7 +38,7 @@ public record WordGrams(Orders orders, boolean edges) implements SparseFamily {
     }
 
     @Override
-    public void names(Page page, int paragraph, List<String> words, FeatureNames into) {
+    public void names(AnalyzedPage page, int paragraph, List<String> words, KeyNames into) {
         NGrams.nameWords(orders, page.text(), paragraph, words, into);
         if (edges) {
             NGrams.nameEdges(orders, page.text(), paragraph, words, into);

@@ -1,7 +1,7 @@
 package org.parasift.features.internal.learned;
 
 import java.util.Optional;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /**
  * The data that feature families learn from training texts, stored in a model with its weights. Parts that the recipe
@@ -14,7 +14,7 @@ import org.parasift.features.internal.sparse.Idf;
  * @param scorer linear text models, for {@code TextScoreColumns}
  */
 public record Knowledge(
-        Optional<Idf> idf, Optional<Lexicon> lexicon, Optional<LineMemory> memory, Optional<TextScorer> scorer) {
+        Optional<IdfTable> idf, Optional<Lexicon> lexicon, Optional<LineMemory> memory, Optional<TextScorer> scorer) {
     /** No learned data. */
     public static final Knowledge NONE =
             new Knowledge(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -24,7 +24,7 @@ public record Knowledge(
      *
      * @param learned the weights
      */
-    public Knowledge with(Idf learned) {
+    public Knowledge with(IdfTable learned) {
         return new Knowledge(Optional.of(learned), lexicon, memory, scorer);
     }
 

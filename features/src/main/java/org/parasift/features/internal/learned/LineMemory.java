@@ -2,7 +2,7 @@ package org.parasift.features.internal.learned;
 
 import java.util.Locale;
 import org.parasift.features.internal.hash.FeatureKeys;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.LineCounts;
 import org.parasift.features.internal.text.LineKeys;
 
@@ -48,7 +48,7 @@ public final class LineMemory {
      * @param page the open article
      * @param paragraph the paragraph's index
      */
-    public static long lineKey(Page page, int paragraph) {
+    public static long lineKey(AnalyzedPage page, int paragraph) {
         return LineKeys.line(page.text(), paragraph);
     }
 
@@ -79,7 +79,7 @@ public final class LineMemory {
      * @param site the site key
      * @return the number of articles with the line, or 0 if it is unknown
      */
-    public int articlesWith(Page page, int paragraph, long site) {
+    public int articlesWith(AnalyzedPage page, int paragraph, long site) {
         long line = lineKey(page, paragraph);
         int row = counts.row(line);
         row = row < 0 && line != 0 ? counts.row(lineKey(line, site)) : row;

@@ -3,7 +3,7 @@ package org.parasift.features.internal.learned;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /** Scores a text with linear models over its words. The scores become dense features. Immutable and thread-safe. */
 public interface TextScorer {
@@ -25,5 +25,5 @@ public interface TextScorer {
      *     {@code FeatureRecipe.ofWholeArticles}
      * @param into receives one score per name
      */
-    void score(FeatureVector bag, double[] into);
+    void score(FeatureBuffer bag, double[] into);
 }

@@ -2,7 +2,7 @@ package org.parasift.features.internal.network;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.vectors.Subwords;
 
 /**
@@ -45,7 +45,7 @@ public final class TextEncoder {
     }
 
     /** Appends a paragraph as a unit. The caller sets the inputs for its syntax and its place in a line. */
-    public EncodedUnit add(Page page, int paragraph) {
+    public EncodedUnit add(AnalyzedPage page, int paragraph) {
         symbols.read(page.entries(), paragraph);
         return addSymbols();
     }

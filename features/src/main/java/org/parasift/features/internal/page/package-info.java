@@ -1,5 +1,5 @@
 /**
- * Holds an open article and caches its analyses. Start with {@code Page}.
+ * Holds an open article and caches its analyses. Start with {@code AnalyzedPage}.
  */
 @NullMarked
 package org.parasift.features.internal.page;

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.TextScorer;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.page.ArticleScores;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.NGrams;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.sparse.WordGramCounter;
@@ -32,13 +32,13 @@ final class ArticleScorer implements ArticleScores {
     /** The length of the lead, which is rounded up to whole paragraphs. */
     private static final int LEAD_WORDS = 120;
 
-    private final Page page;
+    private final AnalyzedPage page;
     private final WeightedBags bags;
     private final TextScorer scorer;
     /** The fast path for counting words. Null if the recipe has other sparse features or the scorer has no table. */
     private final @Nullable WordGramCounter counter;
 
-    private final FeatureVector bag = new FeatureVector();
+    private final FeatureBuffer bag = new FeatureBuffer();
     private final int names;
     /** A buffer for the scores of one text. */
     private final double[] one;
@@ -53,7 +53,7 @@ final class ArticleScorer implements ArticleScores {
     private boolean averaged;
     private boolean wholeScored;
 
-    ArticleScorer(Page page, WeightedBags bags, TextScorer scorer) {
+    ArticleScorer(AnalyzedPage page, WeightedBags bags, TextScorer scorer) {
         this.page = page;
         this.bags = bags;
         this.scorer = scorer;

@@ -3,9 +3,9 @@ package org.parasift.features.internal.recipe;
 import java.util.Arrays;
 import java.util.Objects;
 import org.parasift.features.internal.hash.DistinctKeys;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.sparse.Weighting;
 
 /** Counts the texts that contain each sparse feature. Training takes the same counts from its feature matrix. */
@@ -17,11 +17,11 @@ public final class DocumentFrequencies {
      *
      * @throws IllegalArgumentException if there are no texts, or the recipe requires other learned data
      */
-    public static Idf learnIdf(FeatureRecipe recipe, Iterable<String> texts) {
+    public static IdfTable learnIdf(Recipe recipe, Iterable<String> texts) {
         Objects.requireNonNull(texts, "texts");
-        FeatureExtractor extractor = recipe.with(Weighting.BINARY).compile();
-        Page page = new Page();
-        FeatureVector features = new FeatureVector();
+        Extractor extractor = recipe.with(Weighting.BINARY).compile();
+        AnalyzedPage page = new AnalyzedPage();
+        FeatureBuffer features = new FeatureBuffer();
         DistinctKeys keys = new DistinctKeys();
         keys.clear(0);
         int[] frequencies = new int[0];
@@ -44,6 +44,6 @@ public final class DocumentFrequencies {
         if (documents == 0) {
             throw new IllegalArgumentException("no texts to learn the IDF from (expected at least one)");
         }
-        return Idf.learned(Arrays.copyOf(keys.keys(), keys.size()), frequencies, documents);
+        return IdfTable.learned(Arrays.copyOf(keys.keys(), keys.size()), frequencies, documents);
     }
 }

@@ -34,7 +34,7 @@ public final class NGrams {
         return FeatureKeys.mix(wordKey, END);
     }
 
-    public static void countWords(Orders orders, ArticleText text, int paragraph, FeatureVector into) {
+    public static void countWords(Orders orders, ArticleText text, int paragraph, FeatureBuffer into) {
         Tokens tokens = text.tokens();
         int last = text.endToken(paragraph);
         int longest = orders.longest();
@@ -50,8 +50,7 @@ public final class NGrams {
         }
     }
 
-    public static void nameWords(
-            Orders orders, ArticleText text, int paragraph, List<String> words, FeatureNames into) {
+    public static void nameWords(Orders orders, ArticleText text, int paragraph, List<String> words, KeyNames into) {
         int first = text.firstToken(paragraph);
         int last = text.endToken(paragraph);
         for (int i = first; i < last; i++) {
@@ -66,7 +65,7 @@ public final class NGrams {
         }
     }
 
-    public static void countEdges(Orders orders, ArticleText text, int paragraph, FeatureVector into) {
+    public static void countEdges(Orders orders, ArticleText text, int paragraph, FeatureBuffer into) {
         Tokens tokens = text.tokens();
         int first = text.firstToken(paragraph);
         int last = text.endToken(paragraph);
@@ -78,8 +77,7 @@ public final class NGrams {
         }
     }
 
-    public static void nameEdges(
-            Orders orders, ArticleText text, int paragraph, List<String> words, FeatureNames into) {
+    public static void nameEdges(Orders orders, ArticleText text, int paragraph, List<String> words, KeyNames into) {
         Tokens tokens = text.tokens();
         int first = text.firstToken(paragraph);
         int last = text.endToken(paragraph);
@@ -103,7 +101,7 @@ public final class NGrams {
         return beginning ? key : FeatureKeys.mix(key, END);
     }
 
-    public static void countChars(Orders orders, ArticleText text, int paragraph, FeatureVector into) {
+    public static void countChars(Orders orders, ArticleText text, int paragraph, FeatureBuffer into) {
         Tokens tokens = text.tokens();
         int last = text.endToken(paragraph);
         int longest = orders.longest();
@@ -123,7 +121,7 @@ public final class NGrams {
         }
     }
 
-    public static void nameChars(Orders orders, ArticleText text, int paragraph, FeatureNames into) {
+    public static void nameChars(Orders orders, ArticleText text, int paragraph, KeyNames into) {
         for (int token = text.firstToken(paragraph); token < text.endToken(paragraph); token++) {
             int start = text.tokens().start(token) - 1;
             int end = text.tokens().end(token) + 1;

@@ -6,7 +6,7 @@ import java.util.Locale;
  * Converts the counts of sparse features to values.
  *
  * @param tf the term frequency function
- * @param idf whether to multiply by the {@linkplain Idf inverse document frequency}
+ * @param idf whether to multiply by the {@linkplain IdfTable inverse document frequency}
  * @param l2 whether to L2-normalize each paragraph's vector
  */
 public record Weighting(Tf tf, boolean idf, boolean l2) {

@@ -66,7 +66,7 @@ public final class WordGramCounter {
     }
 
     /** Counts a paragraph's features, or returns false if it is too long. Call it at most once per paragraph. */
-    public boolean count(ArticleText text, Vocabulary vocabulary, int p, FeatureVector into) {
+    public boolean count(ArticleText text, Vocabulary vocabulary, int p, FeatureBuffer into) {
         int first = text.firstToken(p);
         int size = text.endToken(p) - first;
         if (size > MAX_TOKENS) {
@@ -112,7 +112,7 @@ public final class WordGramCounter {
     }
 
     /** Counts the unigrams of the whole article that was last {@link #read}. */
-    public void countWords(Vocabulary vocabulary, FeatureVector into) {
+    public void countWords(Vocabulary vocabulary, FeatureBuffer into) {
         into.clear(index, vocabulary.size());
         for (int word = 0; word < vocabulary.size(); word++) {
             into.addFound(wordKeys[word], wordsFound[word], vocabulary.count(word));

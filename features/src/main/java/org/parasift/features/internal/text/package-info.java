@@ -1,5 +1,5 @@
 /**
- * Analyses an article's text for the feature families, which access it through {@link org.parasift.features.internal.page.Page}. Not part
+ * Analyses an article's text for the feature families, which access it through {@link org.parasift.features.internal.page.AnalyzedPage}. Not part
  * of the API.
  *
  * <p>Start with {@link org.parasift.features.internal.text.ArticleText}, which holds the article in flat arrays.

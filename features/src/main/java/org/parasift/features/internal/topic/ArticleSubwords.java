@@ -1,8 +1,8 @@
 package org.parasift.features.internal.topic;
 
 import java.util.function.IntPredicate;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.WordEntries.Field;
 import org.parasift.features.internal.vectors.Subwords;
@@ -19,7 +19,7 @@ public final class ArticleSubwords {
     /** Reading stops after about this many subwords of prose. */
     private static final int MAX_SUBWORDS = 300;
 
-    private final FeatureVector counts = new FeatureVector();
+    private final FeatureBuffer counts = new FeatureBuffer();
     private final ArticleText titleText = new ArticleText();
     private final Counter counter = new Counter();
 
@@ -35,7 +35,7 @@ public final class ArticleSubwords {
      * @param vocabulary the subwords
      * @return the weighted counts, whose keys are rows of the vocabulary; valid until the next call
      */
-    public FeatureVector count(Page page, String title, IntPredicate story, Subwords vocabulary) {
+    public FeatureBuffer count(AnalyzedPage page, String title, IntPredicate story, Subwords vocabulary) {
         counts.clear();
         counter.position = 0;
         titleText.read(title, Tokenizer.standard());

@@ -1,9 +1,9 @@
 package org.parasift.features.internal.topic;
 
 import java.util.function.IntPredicate;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.sparse.NGrams;
 import org.parasift.features.internal.text.ArticleEntries;
 import org.parasift.features.internal.text.ArticleText;
@@ -49,8 +49,8 @@ public final class ArticleWords {
     /** In the entry of a word that is not counted. */
     private static final long NO_KEY = 1;
 
-    private final FeatureVector counts = new FeatureVector();
-    private final FeatureVector vector = new FeatureVector();
+    private final FeatureBuffer counts = new FeatureBuffer();
+    private final FeatureBuffer vector = new FeatureBuffer();
     private final ArticleText titleText = new ArticleText();
 
     // By the number of the word.
@@ -71,11 +71,11 @@ public final class ArticleWords {
      * @param title the article's title, or an empty string
      * @return the weighted counts, valid until the next call
      */
-    public FeatureVector count(Page page, String title) {
+    public FeatureBuffer count(AnalyzedPage page, String title) {
         return count(page, title, paragraph -> true);
     }
 
-    private FeatureVector count(Page page, String title, IntPredicate story) {
+    private FeatureBuffer count(AnalyzedPage page, String title, IntPredicate story) {
         counts.clear();
         ArticleEntries article = page.entries();
         WordEntries table = article.table();
@@ -103,7 +103,7 @@ public final class ArticleWords {
      * @param idf the inverse document frequencies; other words are ignored
      * @return the vector, valid until the next call
      */
-    public FeatureVector weigh(Page page, String title, Idf idf) {
+    public FeatureBuffer weigh(AnalyzedPage page, String title, IdfTable idf) {
         return weigh(page, title, paragraph -> true, idf);
     }
 
@@ -116,7 +116,7 @@ public final class ArticleWords {
      * @param idf the inverse document frequencies; other words are ignored
      * @return the vector, valid until the next call
      */
-    public FeatureVector weigh(Page page, String title, IntPredicate story, Idf idf) {
+    public FeatureBuffer weigh(AnalyzedPage page, String title, IntPredicate story, IdfTable idf) {
         count(page, title, story);
         findRows(page.entries().table(), idf);
         double squares = NORM_SMOOTHING;
@@ -134,7 +134,7 @@ public final class ArticleWords {
         return vector;
     }
 
-    private void findRows(WordEntries table, Idf idf) {
+    private void findRows(WordEntries table, IdfTable idf) {
         table.use(Field.TOPIC_ROW, idf);
         rows = Buffers.fit(rows, counts.size());
         for (int i = 0; i < counts.size(); i++) {

@@ -23,9 +23,9 @@ import org.parasift.features.internal.family.Column;
 import org.parasift.features.internal.family.DenseFamily;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.text.ContentWords;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
@@ -36,8 +36,8 @@ import org.parasift.token.Tokenizer;
  * the article directly, without subtraction and in double precision.
  */
 class CohesionReferenceTest {
-    private static final FeatureRecipe RECIPE =
-            FeatureRecipe.parse("recipe 1\ntokens\ncohesion\nmeaning\npassages\nweighting tf=count idf=no norm=l2");
+    private static final Recipe RECIPE =
+            Recipe.parse("recipe 1\ntokens\ncohesion\nmeaning\npassages\nweighting tf=count idf=no norm=l2");
     private static final Offset<Float> NEXT_TO_NOTHING = within(2e-4f);
     private static final int DIMENSIONS = 13;
 
@@ -94,8 +94,8 @@ class CohesionReferenceTest {
 
     private void checkColumns(int size) {
         Random random = new Random(size);
-        FeatureExtractor extractor = RECIPE.compile(knowledge);
-        Page page = new Page();
+        Extractor extractor = RECIPE.compile(knowledge);
+        AnalyzedPage page = new AnalyzedPage();
         float[] row = new float[extractor.columns().size()];
         for (int n = 0; n < (size > 60 ? 4 : 20); n++) {
             Article article = article(size, random);
@@ -138,8 +138,8 @@ class CohesionReferenceTest {
     /** A name is a capitalized word that does not start a sentence. */
     @Test
     void rarestNameIsOfNamesOnly() {
-        FeatureExtractor extractor = RECIPE.compile(knowledge);
-        Page page = new Page();
+        Extractor extractor = RECIPE.compile(knowledge);
+        AnalyzedPage page = new AnalyzedPage();
         float[] row = new float[extractor.columns().size()];
         List<String> known = List.copyOf(words.values());
         String one = known.get(7);

@@ -11,18 +11,18 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
 class PassageCohesionTest {
-    private static final FeatureRecipe RECIPE = FeatureRecipe.parse(
-            "recipe 1\ntokens accent-apostrophe\nrepetition\npassages\nweighting tf=count idf=no norm=l2");
+    private static final Recipe RECIPE =
+            Recipe.parse("recipe 1\ntokens accent-apostrophe\nrepetition\npassages\nweighting tf=count idf=no norm=l2");
 
     /** Gives words about war one direction and words about cakes another. */
-    private static FeatureExtractor extractor() {
+    private static Extractor extractor() {
         TreeMap<Long, float[]> vectors = new TreeMap<>();
         for (String word : List.of("troop", "army", "border", "general", "missile", "shelled", "village")) {
             vectors.put(Tokenizer.hash(word), new float[] {1, 0.1f});
@@ -49,8 +49,8 @@ class PassageCohesionTest {
             "Flour and sugar make the cake of the baker so very good indeed.");
 
     private static float[][] rows(List<String> paragraphs) {
-        FeatureExtractor extractor = extractor();
-        Page page = new Page();
+        Extractor extractor = extractor();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(Article.of("a", paragraphs), extractor.tokenizer());
         float[][] rows = new float[paragraphs.size()][extractor.columns().size()];
         for (int p = 0; p < rows.length; p++) {
@@ -84,8 +84,8 @@ class PassageCohesionTest {
     /** Covers articles of many lengths, and checks that a reused page gives the same values as a fresh one. */
     @Test
     void valuesAreFiniteAndIndependentOfEarlierArticles() {
-        FeatureExtractor extractor = extractor();
-        Page used = new Page();
+        Extractor extractor = extractor();
+        AnalyzedPage used = new AnalyzedPage();
         float[] again = new float[extractor.columns().size()];
         List<String> other = List.of("Oven", CAKE.get(0), WAR.get(2), CAKE.get(1), "Butter and flour", WAR.get(5));
         for (int n : new int[] {1, 2, 3, 139, 4, 70, 5, 1, 16, 65, 2}) {

@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.text.Stemmer;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -55,10 +55,10 @@ class ColumnsGoldenTest {
     /** Returns the checksum of a family's columns as big-endian floats. */
     static String digest(String family) throws IOException {
         List<Article> articles = articles();
-        FeatureExtractor extractor = FeatureRecipe.parse(
+        Extractor extractor = Recipe.parse(
                         "recipe 1\ntokens accent-apostrophe\n" + family + "\nweighting tf=count idf=no norm=l2")
                 .compile(Knowledge.NONE.with(lexicon(articles)));
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         float[] row = new float[extractor.columns().size()];
         CRC32C sum = new CRC32C();
         for (Article article : articles) {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 
 class CueColumnsTest {
@@ -27,8 +27,8 @@ class CueColumnsTest {
                 "Follow us on Twitter                               | cues:any-share | 0.5",
             })
     void cuesAreCounted(String text, String column, float count) {
-        FeatureExtractor extractor = new FeatureRecipe(Set.of(), List.of(new CueColumns()), Weighting.BINARY).compile();
-        Page page = new Page();
+        Extractor extractor = new Recipe(Set.of(), List.of(new CueColumns()), Weighting.BINARY).compile();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(text, extractor.tokenizer());
         float[] row = new float[extractor.columns().size()];
         extractor.fill(page, 0, row);

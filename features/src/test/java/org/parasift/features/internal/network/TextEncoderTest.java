@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -27,16 +27,17 @@ class TextEncoderTest {
                 vector[i] = (float) random.nextGaussian();
             }
         }
-        Idf weights = Idf.of(new long[] {Subwords.key("▁border"), Subwords.key("▁talks")}, new float[] {1, 1});
+        IdfTable weights =
+                IdfTable.of(new long[] {Subwords.key("▁border"), Subwords.key("▁talks")}, new float[] {1, 1});
         return new TextEncoder(new SubwordVectors(weights, QuantizedRows.of(2, 32, 2, row -> vectors[row])));
     }
 
     private static TextEncoder encode(TextEncoder encoder, boolean otherLanguage, String... units) {
-        return encode(encoder, new Page(), Tokenizer.standard(), otherLanguage, units);
+        return encode(encoder, new AnalyzedPage(), Tokenizer.standard(), otherLanguage, units);
     }
 
     private static TextEncoder encode(
-            TextEncoder encoder, Page page, Tokenizer tokenizer, boolean otherLanguage, String... units) {
+            TextEncoder encoder, AnalyzedPage page, Tokenizer tokenizer, boolean otherLanguage, String... units) {
         List<Paragraph> paragraphs = new ArrayList<>();
         for (int i = 0, start = 0; i < units.length; start += units[i++].length() + 1) {
             paragraphs.add(new Paragraph(i, 0, start, start + units[i].length()));
@@ -66,13 +67,13 @@ class TextEncoderTest {
     @Test
     void everyInputIsBoundedAndIndependentOfEarlierTexts() {
         TextEncoder reused = encoder();
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (int seed = 0; seed < 40; seed++) {
             String[] text = randomText(new Random(seed));
             encode(reused, page, Tokenizer.standard(), seed % 2 == 0, text);
             // The encoder cannot use the tokens of this tokenizer, and finds its own.
             Tokenizer tailored = Tokenizer.with(Set.of(Tailoring.HYPHEN));
-            TextEncoder fresh = encode(encoder(), new Page(), tailored, seed % 2 == 0, text);
+            TextEncoder fresh = encode(encoder(), new AnalyzedPage(), tailored, seed % 2 == 0, text);
             for (int i = 0; i < text.length; i++) {
                 float[] numbers = reused.unit(i).numbers();
                 assertThat(numbers).as("seed %d", seed).isEqualTo(fresh.unit(i).numbers());

@@ -9,8 +9,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.TextScorer;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.NGrams;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
@@ -62,10 +62,10 @@ class ArticleScorerTest {
         for (int i = 0; i < 9; i++) {
             paragraphs.add("minus minus minus");
         }
-        FeatureExtractor extractor = FeatureRecipe.parse(
+        Extractor extractor = Recipe.parse(
                         "recipe 1\ntokens accent-apostrophe\nwords orders=1\ntext-scores names=s article=s\nweighting tf=count idf=no norm=none")
                 .compile(Knowledge.NONE.with(new PlusAndMinus()));
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(Article.of("a", paragraphs), extractor.tokenizer());
         float[] row = new float[extractor.columns().size()];
         extractor.fill(page, 1, row);
@@ -95,7 +95,7 @@ class ArticleScorerTest {
         }
 
         @Override
-        public void score(FeatureVector bag, double[] into) {
+        public void score(FeatureBuffer bag, double[] into) {
             into[0] = 0;
             for (int i = 0; i < bag.size(); i++) {
                 boolean plus = bag.key(i) == NGrams.wordKey(Tokenizer.hash("plus"));

@@ -39,6 +39,6 @@ class FamilySyntaxTest {
     }
 
     private static FeatureFamily family(String line) {
-        return FeatureRecipe.parse("recipe 1; " + line).families().get(0);
+        return Recipe.parse("recipe 1; " + line).families().get(0);
     }
 }

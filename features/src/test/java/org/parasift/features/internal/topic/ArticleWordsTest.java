@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 
@@ -18,13 +18,13 @@ class ArticleWordsTest {
 
     private final ArticleWords words = new ArticleWords();
 
-    private static Page page(String text) {
-        Page page = new Page();
+    private static AnalyzedPage page(String text) {
+        AnalyzedPage page = new AnalyzedPage();
         page.open(ParagraphSplitter.split("", text), Tokenizer.standard());
         return page;
     }
 
-    private static Map<Long, Float> map(FeatureVector vector) {
+    private static Map<Long, Float> map(FeatureBuffer vector) {
         Map<Long, Float> values = new HashMap<>();
         for (int i = 0; i < vector.size(); i++) {
             values.put(vector.key(i), vector.value(i));
@@ -71,7 +71,7 @@ class ArticleWordsTest {
     @Test
     void littleEvidenceGivesAShortVector() {
         long rebel = key("rebel");
-        Idf idf = Idf.of(new long[] {rebel}, new float[] {1});
+        IdfTable idf = IdfTable.of(new long[] {rebel}, new float[] {1});
         Map<Long, Float> once = map(words.weigh(page(LEAD), "", idf));
         assertThat(once).containsOnlyKeys(rebel);
         assertThat(once.get(rebel)).isCloseTo((float) Math.sqrt(1.0 / 21), within(1e-6f));

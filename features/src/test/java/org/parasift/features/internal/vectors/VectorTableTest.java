@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -66,9 +66,9 @@ class VectorTableTest {
 
     @Test
     void linearModelsReadTheValues() {
-        FeatureVector vector = new FeatureVector();
-        FeatureNames names = new FeatureNames();
-        FeatureExtractor extractor = recipe(new VectorColumns(TABLE)).compile();
+        FeatureBuffer vector = new FeatureBuffer();
+        KeyNames names = new KeyNames();
+        Extractor extractor = recipe(new VectorColumns(TABLE)).compile();
         extractor.extract(open("peace"), 0, vector);
         extractor.extract(open("peace"), 0, names);
         assertThat(vector.size()).isEqualTo(1);
@@ -78,11 +78,11 @@ class VectorTableTest {
 
     @Test
     void recipeWithCustomTableRoundTripsOnlyWithThatTable() {
-        FeatureRecipe recipe = recipe(new VectorColumns(TABLE, 0.5, false));
-        assertThat(FeatureRecipe.parse(recipe.toString(), List.of(VectorTable.parse(TABLE.toBytes()))))
+        Recipe recipe = recipe(new VectorColumns(TABLE, 0.5, false));
+        assertThat(Recipe.parse(recipe.toString(), List.of(VectorTable.parse(TABLE.toBytes()))))
                 .isEqualTo(recipe);
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> FeatureRecipe.parse(recipe.toString()))
+                .isThrownBy(() -> Recipe.parse(recipe.toString()))
                 .withMessageContaining("recipe line 3: vector table '" + TABLE.name());
     }
 
@@ -97,12 +97,12 @@ class VectorTableTest {
         }
     }
 
-    private static FeatureRecipe recipe(VectorColumns family) {
-        return new FeatureRecipe(Set.of(), List.of(family), Weighting.BINARY);
+    private static Recipe recipe(VectorColumns family) {
+        return new Recipe(Set.of(), List.of(family), Weighting.BINARY);
     }
 
-    private static Page open(String text) {
-        Page page = new Page();
+    private static AnalyzedPage open(String text) {
+        AnalyzedPage page = new AnalyzedPage();
         page.open(text, Tokenizer.standard());
         return page;
     }

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.text.Sketches;
@@ -68,9 +68,9 @@ public final class LabellingOrder {
     }
 
     private void findDoubt(ParagraphClassifier classifier) {
-        FeatureExtractor extractor = ModelImpl.of(classifier.model()).pipeline().extractor();
-        Page page = new Page();
-        FeatureVector words = new FeatureVector();
+        Extractor extractor = ModelImpl.of(classifier.model()).pipeline().extractor();
+        AnalyzedPage page = new AnalyzedPage();
+        FeatureBuffer words = new FeatureBuffer();
         for (int a = 0; a < articles.size(); a++) {
             List<Verdict> verdicts = classifier.classify(articles.get(a)).stream()
                     .filter(verdict -> !verdict.basis().isUnreadable())
@@ -93,7 +93,7 @@ public final class LabellingOrder {
         }
     }
 
-    private static Doubtful doubtful(int article, double doubt, FeatureVector words) {
+    private static Doubtful doubtful(int article, double doubt, FeatureBuffer words) {
         long[] keys = new long[words.size()];
         float[] values = new float[words.size()];
         double squares = 0;

@@ -21,9 +21,9 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.classifier.ArticleClassifier;
 import org.parasift.classify.internal.classifier.FineTuningInputs;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.fit.StrongestFeatures;
@@ -99,13 +99,13 @@ final class BaseInputs {
                 .map(ModelImpl.of(model)::key)
                 .collect(Collectors.toCollection(HashSet::new));
         Map<Long, String> names = new TreeMap<>();
-        FeatureExtractor extractor = ModelImpl.of(base).pipeline().extractor();
-        Page page = new Page();
+        Extractor extractor = ModelImpl.of(base).pipeline().extractor();
+        AnalyzedPage page = new AnalyzedPage();
         for (List<Example> article : articles) {
             page.open(article.get(0).article(), extractor.tokenizer());
             for (Example row : article) {
                 if (keys(row).anyMatch(wanted::contains)) {
-                    FeatureNames found = new FeatureNames();
+                    KeyNames found = new KeyNames();
                     extractor.extract(page, row.paragraph(), found);
                     found.byKey().forEach((key, name) -> {
                         if (wanted.remove(key)) {

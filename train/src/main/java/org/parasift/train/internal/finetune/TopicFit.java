@@ -13,9 +13,9 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
@@ -136,12 +136,12 @@ record TopicFit(Model model, String description) {
     private static TopicModel fit(List<Article> on, List<Article> off, Tokenizer tokenizer) {
         List<Article> all = new ArrayList<>(on);
         all.addAll(off);
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         ArticleWords words = new ArticleWords();
         Map<Long, Integer> frequencies = new TreeMap<>();
         for (Article article : all) {
             page.open(article, tokenizer);
-            FeatureVector counts = words.count(page, "");
+            FeatureBuffer counts = words.count(page, "");
             for (int i = 0; i < counts.size(); i++) {
                 frequencies.merge(counts.key(i), 1, Integer::sum);
             }
@@ -149,12 +149,12 @@ record TopicFit(Model model, String description) {
         // A word from a single article says nothing about other articles.
         frequencies.values().removeIf(frequency -> frequency < 2);
         long[] keys = frequencies.keySet().stream().mapToLong(Long::longValue).toArray();
-        Idf idf = Idf.learned(
+        IdfTable idf = IdfTable.learned(
                 keys, frequencies.values().stream().mapToInt(Integer::intValue).toArray(), all.size());
         LogisticRegression regression = new LogisticRegression();
         for (int a = 0; a < all.size(); a++) {
             page.open(all.get(a), tokenizer);
-            FeatureVector vector = words.weigh(page, "", idf);
+            FeatureBuffer vector = words.weigh(page, "", idf);
             // Tribuo refuses an example without features, so each has a spare one that is 0.
             SortedMap<Integer, Double> features = new TreeMap<>(Map.of(keys.length, 0.0));
             for (int i = 0; i < vector.size(); i++) {

@@ -19,7 +19,7 @@ import org.parasift.classify.internal.parts.unrelated.TunableParagraph;
 import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.fit.LogisticRegression;
@@ -154,7 +154,7 @@ final class UnrelatedFit {
 
     private static List<TuningFeatures> features(List<String> paragraphs, SubwordVectors vectors) {
         ParagraphWords words = new ParagraphWords(vectors);
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         List<TuningFeatures> features = new ArrayList<>();
         for (String paragraph : paragraphs) {
             page.open(paragraph, Tokenizer.standard());

@@ -2,9 +2,9 @@ package org.parasift.train.internal.finetune;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /**
  * Penalizes the weight of a word in proportion to its frequency in story text, because changing it would move every story. The
@@ -13,9 +13,9 @@ import org.parasift.features.internal.sparse.FeatureVector;
 final class WordPenalty {
     private final Map<Long, Integer> paragraphs = new HashMap<>();
 
-    WordPenalty(FeatureExtractor extractor) {
-        Page page = new Page();
-        FeatureVector words = new FeatureVector();
+    WordPenalty(Extractor extractor) {
+        AnalyzedPage page = new AnalyzedPage();
+        FeatureBuffer words = new FeatureBuffer();
         StorySample.PARAGRAPHS.forEach(line -> {
             page.open(line, extractor.tokenizer());
             extractor.bags(page, 0, words);

@@ -16,8 +16,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerSpec;
@@ -43,7 +43,7 @@ public final class BinaryRelevance {
     private static final double CERTAIN = 10;
 
     private final List<String> labels;
-    private final FeatureRecipe recipe;
+    private final Recipe recipe;
     private final int texts;
     private final int weightBudget;
 
@@ -63,10 +63,10 @@ public final class BinaryRelevance {
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Fit(
-            long[] keys, Optional<Idf> idf, List<LabelWeights> perLabel, SortedMap<String, String> provenance) {}
+            long[] keys, Optional<IdfTable> idf, List<LabelWeights> perLabel, SortedMap<String, String> provenance) {}
 
     /** Extracts the features of all texts. */
-    public BinaryRelevance(MultiLabelCorpus corpus, FeatureRecipe recipe) {
+    public BinaryRelevance(MultiLabelCorpus corpus, Recipe recipe) {
         this(corpus.labels(), corpus.texts().counted(), corpus::labels, recipe, WEIGHT_BUDGET);
     }
 
@@ -81,7 +81,7 @@ public final class BinaryRelevance {
             List<String> labels,
             List<Example> rows,
             IntFunction<List<String>> labelsOfRow,
-            FeatureRecipe recipe,
+            Recipe recipe,
             int weightBudget) {
         this.labels = labels;
         this.recipe = recipe;

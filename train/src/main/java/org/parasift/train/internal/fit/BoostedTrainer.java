@@ -23,10 +23,10 @@ import org.parasift.classify.internal.model.BoostedEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.TermColumns;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerConfig;
@@ -49,8 +49,8 @@ import org.tribuo.provenance.SimpleDataSourceProvenance;
  */
 final class BoostedTrainer {
     private final List<Example> examples;
-    private final FeatureRecipe recipe;
-    private final FeatureExtractor extractor;
+    private final Recipe recipe;
+    private final Extractor extractor;
 
     /** Features are numbered from 0: first this many dense columns, then the n-grams. */
     private final int dense;
@@ -61,12 +61,12 @@ final class BoostedTrainer {
     /** An exported model and the manifest entries that describe its training. */
     record Trained(Model model, SortedMap<String, String> provenance) {}
 
-    private BoostedTrainer(List<Example> examples, FeatureRecipe given) {
+    private BoostedTrainer(List<Example> examples, Recipe given) {
         this.examples = examples;
         List<FeatureFamily> families = given.families().stream()
                 .filter(family -> !(family instanceof TermColumns))
                 .toList();
-        this.recipe = new FeatureRecipe(given.tailorings(), families, Weighting.BINARY);
+        this.recipe = new Recipe(given.tailorings(), families, Weighting.BINARY);
         this.extractor = recipe.compile();
         this.dense = extractor.columns().size();
     }
@@ -85,7 +85,7 @@ final class BoostedTrainer {
                 && !settings.containsKey("overrideParameters.multi_strategy");
     }
 
-    static Trained train(TrainerConfig config, List<Example> examples, List<String> labels, FeatureRecipe recipe) {
+    static Trained train(TrainerConfig config, List<Example> examples, List<String> labels, Recipe recipe) {
         BoostedTrainer trainer = new BoostedTrainer(examples, recipe);
         MutableDataset<Label> dataset = trainer.dataset();
         XGBoostModel<Label> trained = (XGBoostModel<Label>) config.train(dataset);
@@ -109,7 +109,7 @@ final class BoostedTrainer {
     }
 
     private MutableDataset<Label> dataset() {
-        FeatureVector vector = new FeatureVector();
+        FeatureBuffer vector = new FeatureBuffer();
         Set<Long> seen = new HashSet<>();
         forEachRow((page, example) -> {
             extractor.bags(page, example.paragraph(), vector);
@@ -145,8 +145,8 @@ final class BoostedTrainer {
         return dataset;
     }
 
-    private void forEachRow(BiConsumer<Page, Example> action) {
-        Page page = new Page();
+    private void forEachRow(BiConsumer<AnalyzedPage, Example> action) {
+        AnalyzedPage page = new AnalyzedPage();
         for (int r = 0; r < examples.size(); r++) {
             Example example = examples.get(r);
             if (r == 0 || !examples.get(r - 1).article().equals(example.article())) {
@@ -167,7 +167,7 @@ final class BoostedTrainer {
                 .distinct()
                 .sorted()
                 .toList();
-        FeatureRecipe exported = withTerms(used, labels);
+        Recipe exported = withTerms(used, labels);
         Trees.Builder builder = Trees.builder(exported.compile().columns(), new double[labels.size()]);
         for (int tree = 0; tree < roots.size(); tree++) {
             Label label = trained.getOutputIDInfo().getOutput(tree % labels.size());
@@ -184,7 +184,7 @@ final class BoostedTrainer {
                 : Stream.empty();
     }
 
-    private FeatureRecipe withTerms(List<Integer> features, List<String> labels) {
+    private Recipe withTerms(List<Integer> features, List<String> labels) {
         List<Long> used =
                 features.stream().map(feature -> keys.get(feature - dense)).toList();
         FeatureMatrix rows = MatrixExtractor.extract(examples, labels, extractor);
@@ -198,7 +198,7 @@ final class BoostedTrainer {
                     .toList();
             families.add(new TermColumns(used, terms));
         }
-        return new FeatureRecipe(recipe.tailorings(), families, recipe.weighting());
+        return new Recipe(recipe.tailorings(), families, recipe.weighting());
     }
 
     private Trees.Node renumbered(Trees.Node node, List<Integer> used) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.family.VectorColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.solver.FeatureMatrix;
@@ -30,14 +30,14 @@ public final class ExtractedRows {
 
     private final List<Example> examples;
     private final List<Example> labelRows;
-    private final FeatureRecipe recipe;
+    private final Recipe recipe;
     private final FeatureMatrix counts;
 
     private final Map<TrainerSpec, Map<String, String>> provenance = new ConcurrentHashMap<>();
     private final IdentityHashMap<Example, Integer> numbers = new IdentityHashMap<>();
 
     /** Extracts the features of the rows, which must be grouped by article and have two or more labels. */
-    public ExtractedRows(List<Example> examples, FeatureRecipe recipe) {
+    public ExtractedRows(List<Example> examples, Recipe recipe) {
         this.labelRows = labelRows(examples, recipe);
         this.examples = withLabelRows(examples);
         this.recipe = recipe;
@@ -58,7 +58,7 @@ public final class ExtractedRows {
     }
 
     /** {@return the recipe that the features were extracted with} */
-    public FeatureRecipe recipe() {
+    public Recipe recipe() {
         return recipe;
     }
 
@@ -92,7 +92,7 @@ public final class ExtractedRows {
         return LinearExport.model(LinearTrainer.train(trainer, rows.rows(), seed), rows, recipe);
     }
 
-    private static List<Example> labelRows(List<Example> examples, FeatureRecipe recipe) {
+    private static List<Example> labelRows(List<Example> examples, Recipe recipe) {
         boolean articles =
                 examples.stream().anyMatch(row -> row.article().paragraphs().size() > 1);
         return articles ? List.of() : nameRows(labels(examples), recipe);
@@ -102,7 +102,7 @@ public final class ExtractedRows {
      * Converts labels such as {@code SciTech} or {@code middle_east} to rows, if the recipe has vectors. Codes such as
      * {@code 1} or {@code B} get none.
      */
-    static List<Example> nameRows(List<String> labels, FeatureRecipe recipe) {
+    static List<Example> nameRows(List<String> labels, Recipe recipe) {
         if (recipe.families().stream().noneMatch(VectorColumns.class::isInstance)) {
             return List.of();
         }

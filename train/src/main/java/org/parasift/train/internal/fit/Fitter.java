@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.Model;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.data.Resources;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -32,7 +32,7 @@ public final class Fitter {
      *
      * @throws ParityException if the exported model does not reproduce the trained model's probabilities
      */
-    public static Model fit(List<Example> examples, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
+    public static Model fit(List<Example> examples, Recipe recipe, TrainerSpec trainer, long seed) {
         return new ExtractedRows(examples, recipe).fit(trainer, seed);
     }
 

@@ -9,7 +9,7 @@ import org.parasift.classify.internal.model.CommonParts;
 import org.parasift.classify.internal.model.LinearEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.solver.FeatureMatrix;
 import org.parasift.train.internal.solver.LinearFit;
@@ -22,7 +22,7 @@ final class LinearExport {
     private LinearExport() {}
 
     /** Returns the exported model, without the features whose weights are all 0. */
-    static Model model(LinearFit fitted, MatrixExtractor.Extracted extracted, FeatureRecipe recipe) {
+    static Model model(LinearFit fitted, MatrixExtractor.Extracted extracted, Recipe recipe) {
         int count = fitted.labels();
         long[] all = extracted.rows().keys();
         int[] kept = IntStream.range(0, all.length)

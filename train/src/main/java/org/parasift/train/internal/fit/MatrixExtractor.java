@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.parasift.features.internal.family.SparseFamily;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.solver.FeatureMatrix;
@@ -23,21 +23,21 @@ public final class MatrixExtractor {
     private MatrixExtractor() {}
 
     /** The extracted rows, and the IDF learned from them if the recipe uses it. */
-    record Extracted(FeatureMatrix rows, Optional<Idf> idf) {}
+    record Extracted(FeatureMatrix rows, Optional<IdfTable> idf) {}
 
     /** Extracts the features before any weighting that is learned from all rows. */
-    static FeatureMatrix counts(List<Example> examples, List<String> labels, FeatureRecipe recipe) {
+    static FeatureMatrix counts(List<Example> examples, List<String> labels, Recipe recipe) {
         Weighting weighting = recipe.weighting();
-        FeatureRecipe counts = weighting.idf() ? recipe.with(new Weighting(weighting.tf(), false, false)) : recipe;
+        Recipe counts = weighting.idf() ? recipe.with(new Weighting(weighting.tf(), false, false)) : recipe;
         return extract(examples, labels, counts.compile());
     }
 
     /** Applies the recipe's weighting to the counts of {@code examples}, without modifying the counts. */
-    static Extracted weigh(List<Example> examples, FeatureMatrix counts, FeatureRecipe recipe) {
+    static Extracted weigh(List<Example> examples, FeatureMatrix counts, Recipe recipe) {
         if (!recipe.weighting().idf()) {
             return new Extracted(counts, Optional.empty());
         }
-        Idf idf = Idf.learned(counts.keys(), counts.frequency(), counts.size());
+        IdfTable idf = IdfTable.learned(counts.keys(), counts.frequency(), counts.size());
         FeatureMatrix weighed = recipe.families().stream().allMatch(SparseFamily.class::isInstance)
                 ? weigh(counts, idf, recipe.weighting().l2())
                 // Dense features are not weighted, and the matrix cannot tell them from words, so extract again.
@@ -46,7 +46,7 @@ public final class MatrixExtractor {
     }
 
     /** Applies IDF as the extractor does, so that texts are read only once. */
-    private static FeatureMatrix weigh(FeatureMatrix counts, Idf idf, boolean l2) {
+    private static FeatureMatrix weigh(FeatureMatrix counts, IdfTable idf, boolean l2) {
         float[] value = counts.value().clone();
         for (int r = 0; r < counts.size(); r++) {
             double squares = 0;
@@ -63,7 +63,7 @@ public final class MatrixExtractor {
     }
 
     /** Extracts the features of rows, one article at a time. */
-    public static FeatureMatrix extract(List<Example> examples, List<String> labels, FeatureExtractor extractor) {
+    public static FeatureMatrix extract(List<Example> examples, List<String> labels, Extractor extractor) {
         int[] label = new int[examples.size()];
         int[] group = new int[examples.size()];
         for (int r = 0; r < label.length; r++) {
@@ -105,9 +105,9 @@ public final class MatrixExtractor {
         Part() {}
 
         /** Extracts each row {@code r} in a range, and stores its number of features in {@code sizes[r + 1]}. */
-        Part(List<Example> examples, int[] group, int from, int to, FeatureExtractor extractor, int[] sizes) {
-            FeatureVector vector = new FeatureVector();
-            Page page = new Page();
+        Part(List<Example> examples, int[] group, int from, int to, Extractor extractor, int[] sizes) {
+            FeatureBuffer vector = new FeatureBuffer();
+            AnalyzedPage page = new AnalyzedPage();
             for (int r = from; r < to; r++) {
                 Example example = examples.get(r);
                 if (group[r] == r) {
@@ -119,7 +119,7 @@ public final class MatrixExtractor {
             }
         }
 
-        private void add(FeatureVector vector) {
+        private void add(FeatureBuffer vector) {
             reserve(vector.size());
             for (int i = 0; i < vector.size(); i++) {
                 keys[size] = vector.key(i);

@@ -16,11 +16,11 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
-import org.parasift.features.internal.sparse.FeatureNames;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 
@@ -49,20 +49,20 @@ public final class StrongestFeatures {
      *
      * @throws FeatureCollisionException if two names in the rows have the same key
      */
-    static Map<Long, String> names(FeatureRecipe recipe, Set<Long> wanted, List<Example> examples) {
+    static Map<Long, String> names(Recipe recipe, Set<Long> wanted, List<Example> examples) {
         TreeMap<Long, String> names = new TreeMap<>();
         // Keep only a hash of the other names, since there may be millions.
         KeyNumbers numbers = new KeyNumbers();
         long[] hashes = new long[1 << 12];
-        FeatureExtractor extractor = recipe.compile();
-        Page page = new Page();
+        Extractor extractor = recipe.compile();
+        AnalyzedPage page = new AnalyzedPage();
         @Nullable Article open = null;
         for (Example example : examples) {
             if (!example.article().equals(open)) {
                 open = example.article();
                 page.open(open, extractor.tokenizer());
             }
-            FeatureNames own = new FeatureNames();
+            KeyNames own = new KeyNames();
             extractor.extract(page, example.paragraph(), own);
             for (Map.Entry<Long, String> feature : own.byKey().entrySet()) {
                 long key = feature.getKey();
@@ -86,9 +86,9 @@ public final class StrongestFeatures {
     }
 
     /** Returns the first name with this key other than {@code other}. Names are not stored, so they are extracted again. */
-    private static String earlier(long key, String other, List<Example> examples, FeatureExtractor extractor) {
+    private static String earlier(long key, String other, List<Example> examples, Extractor extractor) {
         for (Example example : examples) {
-            FeatureNames own = extractor.names(example.article().text(example.paragraph()));
+            KeyNames own = extractor.names(example.article().text(example.paragraph()));
             String name = own.byKey().get(key);
             if (name != null && !name.equals(other)) {
                 return name;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.StreamSupport;
 import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
@@ -32,12 +32,12 @@ public final class TribuoFit {
     private static final String CART = "org.tribuo.classification.dtree.CART";
 
     private final Corpus corpus;
-    private final FeatureRecipe recipe;
+    private final Recipe recipe;
     private final boolean pruned;
     private final Model<Label> model;
 
     /** Trains a model. */
-    public TribuoFit(TrainerConfig config, Corpus corpus, List<Example> rows, FeatureRecipe recipe) {
+    public TribuoFit(TrainerConfig config, Corpus corpus, List<Example> rows, Recipe recipe) {
         this.corpus = corpus;
         this.recipe = recipe;
         Dataset<Label> dataset = dataset(rows.stream().filter(Example::counts).toList());

@@ -3,7 +3,7 @@ package org.parasift.train.internal.options;
 import java.util.List;
 import java.util.function.Function;
 import org.parasift.classify.Model;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -14,10 +14,10 @@ import org.parasift.train.internal.fit.Fitter;
  *
  * @param name the recipe's name in the output
  */
-public record Candidate(TrainerSpec trainer, FeatureRecipe recipe, String name) {
+public record Candidate(TrainerSpec trainer, Recipe recipe, String name) {
     /** Combines a trainer with one of the {@linkplain Recipes#named named recipes}. */
     public static Candidate of(TrainerSpec trainer, String recipeName) {
-        return new Candidate(trainer, FeatureRecipe.named(recipeName).orElseThrow(), recipeName);
+        return new Candidate(trainer, Recipe.named(recipeName).orElseThrow(), recipeName);
     }
 
     /** Returns the settings that are fast on data of any size. */

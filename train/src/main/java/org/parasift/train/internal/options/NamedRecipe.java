@@ -1,6 +1,6 @@
 package org.parasift.train.internal.options;
 
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 
 /** A recipe, and its name in the output. */
-public record NamedRecipe(String name, FeatureRecipe recipe) {}
+public record NamedRecipe(String name, Recipe recipe) {}

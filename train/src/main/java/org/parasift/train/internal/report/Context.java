@@ -10,9 +10,9 @@ import org.parasift.features.internal.family.CohesionColumns;
 import org.parasift.features.internal.family.NeighbourColumns;
 import org.parasift.features.internal.family.RepetitionColumns;
 import org.parasift.features.internal.family.RunColumns;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.token.Tailoring;
@@ -25,7 +25,7 @@ public final class Context {
     /** The overlap from which a paragraph counts as repeated in another one. */
     private static final float MIN_OVERLAP = 0.5f;
 
-    private final FeatureExtractor extractor = new FeatureRecipe(
+    private final Extractor extractor = new Recipe(
                     EnumSet.of(Tailoring.ACCENT_APOSTROPHE),
                     List.of(new NeighbourColumns(), new RunColumns(), new RepetitionColumns(), new CohesionColumns()),
                     Weighting.BINARY_L2)
@@ -48,7 +48,7 @@ public final class Context {
         if (article.paragraphs().size() == 1) {
             return paragraph -> List.of();
         }
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
         SimilarParagraphs similar = new SimilarParagraphs(article);
         return paragraph -> {

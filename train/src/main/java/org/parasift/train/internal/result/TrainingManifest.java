@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
@@ -31,7 +31,7 @@ public final class TrainingManifest {
 
     /** Returns the entries that do not depend on the format of the model. */
     public static SortedMap<String, String> of(
-            Corpus corpus, Split split, Evaluation evaluation, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
+            Corpus corpus, Split split, Evaluation evaluation, Recipe recipe, TrainerSpec trainer, long seed) {
         SortedMap<String, String> manifest = ofRun(corpus, split, recipe, trainer, seed);
         manifest.put(LABELS, String.join(", ", corpus.labels()));
         if (!corpus.plain()) {
@@ -56,7 +56,7 @@ public final class TrainingManifest {
             MultiLabelCorpus corpus,
             Split split,
             MultiLabelScores scores,
-            FeatureRecipe recipe,
+            Recipe recipe,
             TrainerSpec trainer,
             long seed) {
         SortedMap<String, String> manifest = ofRun(corpus.texts(), split, recipe, trainer, seed);
@@ -75,7 +75,7 @@ public final class TrainingManifest {
     }
 
     private static SortedMap<String, String> ofRun(
-            Corpus corpus, Split split, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
+            Corpus corpus, Split split, Recipe recipe, TrainerSpec trainer, long seed) {
         SortedMap<String, String> manifest = new TreeMap<>();
         manifest.put("data.articles", Integer.toString(corpus.articles().size()));
         manifest.put("data.counted", Integer.toString(corpus.counted().size()));

@@ -13,7 +13,7 @@ import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.parts.multilabel.LabelWeights;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -142,7 +142,7 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
 
     private MultiLabelModelImpl fit(Split split, MultiLabelValidation best) {
         Candidate candidate = best.candidate();
-        FeatureRecipe recipe = candidate.recipe();
+        Recipe recipe = candidate.recipe();
         BinaryRelevance.Fit fit = best.training().fit(text -> true, candidate.trainer(), options.seed());
         MultiLabelCalibration calibration = best.calibration();
         List<LabelWeights> calibrated = IntStream.range(0, corpus.labels().size())

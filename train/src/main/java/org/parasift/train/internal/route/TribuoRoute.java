@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -43,7 +43,7 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
                 (TrainerSpec.Configured) options.trainers().get(0);
         TrainerConfig config = trainer.config();
         List<String> warnings = new ArrayList<>();
-        FeatureRecipe recipe = recipe(warnings);
+        Recipe recipe = recipe(warnings);
         Split split = options.split(corpus);
         List<String> labels = corpus.labels();
         // One fold at a time: Tribuo's data sets are large, and its trainers are not all thread-safe.
@@ -77,11 +77,11 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
         return new Outcome.Tribuo(REASON, corpus, split, trainer, model, evaluation, manifest, warnings);
     }
 
-    private FeatureRecipe recipe(List<String> warnings) {
-        FeatureRecipe given = options.recipes().isEmpty()
+    private Recipe recipe(List<String> warnings) {
+        Recipe given = options.recipes().isEmpty()
                 ? RowDataSource.defaultRecipe(corpus)
                 : options.recipes().get(0).recipe();
-        FeatureRecipe recipe =
+        Recipe recipe =
                 options.vectors().map(table -> given.withVectors(table, true)).orElse(given);
         Weighting weighting = recipe.weighting();
         if (weighting.idf()) {

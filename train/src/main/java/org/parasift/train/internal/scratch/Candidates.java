@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.encoder.SentenceEncoder;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
@@ -77,7 +77,7 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
         List<TrainerSpec> trainers = options.trainers().isEmpty() ? List.of(defaultTrainer) : options.trainers();
         List<NamedRecipe> recipes = options.recipes().isEmpty()
                 ? List.of(new NamedRecipe(
-                        defaultRecipe, FeatureRecipe.named(defaultRecipe).orElseThrow()))
+                        defaultRecipe, Recipe.named(defaultRecipe).orElseThrow()))
                 : options.recipes();
         List<Candidate> all = new ArrayList<>();
         for (NamedRecipe recipe : recipes) {
@@ -88,14 +88,14 @@ public record Candidates(List<Candidate> all, boolean prefersFirst) {
 
     private static Candidate withVectors(TrainerSpec trainer, NamedRecipe given, Optional<VectorTable> vectors) {
         String name = given.name();
-        boolean isBuiltIn = FeatureRecipe.named(name).isPresent();
-        if (vectors.isEmpty() && !(isBuiltIn && name.endsWith(FeatureRecipe.WITH_VECTORS))) {
+        boolean isBuiltIn = Recipe.named(name).isPresent();
+        if (vectors.isEmpty() && !(isBuiltIn && name.endsWith(Recipe.WITH_VECTORS))) {
             return new Candidate(trainer, given.recipe(), name);
         }
         boolean signed = !(trainer instanceof TrainerSpec.NaiveBayes);
-        FeatureRecipe recipe = given.recipe().withVectors(vectors.orElseGet(VectorTable::builtIn), signed);
-        String suffix = recipe.encoder().isPresent() ? EncoderCandidates.WITH_ENCODER : FeatureRecipe.WITH_VECTORS;
-        return new Candidate(trainer, recipe, isBuiltIn ? name.replace(FeatureRecipe.WITH_VECTORS, "") + suffix : name);
+        Recipe recipe = given.recipe().withVectors(vectors.orElseGet(VectorTable::builtIn), signed);
+        String suffix = recipe.encoder().isPresent() ? EncoderCandidates.WITH_ENCODER : Recipe.WITH_VECTORS;
+        return new Candidate(trainer, recipe, isBuiltIn ? name.replace(Recipe.WITH_VECTORS, "") + suffix : name);
     }
 
     /** Cross-validates the candidates, unless there is only one. Progress leaves one step for the final run, and gets no folds. */

@@ -2,7 +2,7 @@ package org.parasift.train.internal.scratch;
 
 import java.util.List;
 import java.util.Optional;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -42,8 +42,8 @@ public final class DefaultSettings {
         if (vectors.isEmpty() && (isForCleaning || !isWithin(MAX_COMPARED_ROWS, corpus))) {
             return List.of(fast);
         }
-        FeatureRecipe combined = fast.recipe().withVectors(vectors.orElseGet(VectorTable::builtIn), true);
-        Candidate first = new Candidate(EXACT, combined, fast.name() + FeatureRecipe.WITH_VECTORS);
+        Recipe combined = fast.recipe().withVectors(vectors.orElseGet(VectorTable::builtIn), true);
+        Candidate first = new Candidate(EXACT, combined, fast.name() + Recipe.WITH_VECTORS);
         return vectors.isPresent() ? List.of(first) : List.of(first, Candidate.of(EXACT, "words"), fast);
     }
 
@@ -51,7 +51,7 @@ public final class DefaultSettings {
     static List<Candidate> candidates(MultiLabelCorpus corpus) {
         Candidate words = Candidate.of(MULTI_LABEL_TRAINER, "words");
         return isWithin(MAX_ROWS, corpus.texts())
-                ? List.of(Candidate.of(MULTI_LABEL_TRAINER, "words" + FeatureRecipe.WITH_VECTORS), words)
+                ? List.of(Candidate.of(MULTI_LABEL_TRAINER, "words" + Recipe.WITH_VECTORS), words)
                 : List.of(words);
     }
 

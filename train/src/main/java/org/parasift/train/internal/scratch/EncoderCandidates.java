@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.family.FeatureFamily;
 import org.parasift.features.internal.family.VectorColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.corpus.Corpus;
@@ -56,11 +56,11 @@ final class EncoderCandidates {
     private static Stream<Candidate> withEncoder(Corpus corpus, SentenceEncoder encoder, int models) {
         long rows = corpus.counted().size();
         VectorTable table = VectorTable.ofEncoder(encoder);
-        FeatureRecipe alone = new FeatureRecipe(Set.of(), List.of(new VectorColumns(table)), Weighting.BINARY);
-        FeatureRecipe words = Candidate.fast(corpus).recipe();
+        Recipe alone = new Recipe(Set.of(), List.of(new VectorColumns(table)), Weighting.BINARY);
+        Recipe words = Candidate.fast(corpus).recipe();
         List<FeatureFamily> both = new ArrayList<>(words.families());
         both.add(new VectorColumns(table, rows <= FEW_ROWS ? 1 : REDUCED_SCALE, true));
-        FeatureRecipe combined = new FeatureRecipe(words.tailorings(), both, words.weighting());
+        Recipe combined = new Recipe(words.tailorings(), both, words.weighting());
         String name = Candidate.defaultRecipeName(corpus) + WITH_ENCODER;
         return Stream.of(
                 new Candidate(trainer(COST_WITH_WORDS, rows * models), combined, name),

@@ -13,7 +13,7 @@ import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.parts.multilabel.LabelRule;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Split;
@@ -37,7 +37,7 @@ public record MultiLabelValidation(
     /** Cross-validates a candidate. {@code begins} receives the index of each fold. */
     public static MultiLabelValidation of(
             MultiLabelCorpus corpus, Split split, Candidate candidate, long seed, IntConsumer begins) {
-        FeatureRecipe recipe = candidate.recipe();
+        Recipe recipe = candidate.recipe();
         BinaryRelevance training = new BinaryRelevance(corpus, recipe);
         int[] foldOf = foldOfEachText(corpus, split);
         List<Integer> texts = new ArrayList<>();
@@ -98,8 +98,7 @@ public record MultiLabelValidation(
                 .toArray();
     }
 
-    private static MultiLabelModelImpl uncalibrated(
-            BinaryRelevance.Fit fit, FeatureRecipe recipe, List<String> labels) {
+    private static MultiLabelModelImpl uncalibrated(BinaryRelevance.Fit fit, Recipe recipe, List<String> labels) {
         SparseWeights weights = SparseWeights.of(fit.keys(), fit.perLabel());
         return new MultiLabelModelImpl(
                 recipe, fit.idf(), labels, weights, new LabelRule(0, false), Calibration.NONE, Map.of(), List.of());

@@ -11,14 +11,14 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
 import org.parasift.classify.internal.parts.language.LanguageDetector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.text.ParagraphSplitter;
 
 /** Finds the language that a news model's topic filter would assume for most of a user's examples. */
 public final class MainLanguage {
     /** A model without subwords checks exactly the texts that the filter reads as English. Its weights do not matter. */
     private static final TopicModel ENGLISH_ONLY =
-            TopicModel.of(0, new long[] {1}, new double[] {1}, Idf.of(new long[] {1}, new float[] {1}), 0, 0);
+            TopicModel.of(0, new long[] {1}, new double[] {1}, IdfTable.of(new long[] {1}, new float[] {1}), 0, 0);
 
     private MainLanguage() {}
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.model.SubwordWeights;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.topic.ArticleSubwords;
 import org.parasift.features.internal.vectors.VectorTable;
 import org.parasift.train.internal.settings.Settings;
@@ -85,21 +85,21 @@ public final class SubwordTraining {
     /** Returns the sorted rows of the table that occur in articles outside the main language. */
     private int[] foreignRows(List<TopicArticle> articles) {
         BitSet rows = new BitSet();
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (TopicArticle article : articles) {
             if (!article.language().isEmpty()) {
-                FeatureVector counts = count(TopicRegression.open(article.text(), page), article.title());
+                FeatureBuffer counts = count(TopicRegression.open(article.text(), page), article.title());
                 IntStream.range(0, counts.size()).forEach(i -> rows.set((int) counts.key(i)));
             }
         }
         return rows.stream().toArray();
     }
 
-    private FeatureVector count(Page page, String title) {
+    private FeatureBuffer count(AnalyzedPage page, String title) {
         return subwords.count(page, title, paragraph -> true, table.subwords());
     }
 
-    private TopicRegression.Row row(FeatureVector counts, int[] ownRows, float[] sums) {
+    private TopicRegression.Row row(FeatureBuffer counts, int[] ownRows, float[] sums) {
         Arrays.fill(sums, 0);
         double squares = 0;
         for (int i = 0; i < counts.size(); i++) {

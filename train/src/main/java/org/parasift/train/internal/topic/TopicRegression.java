@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.text.internal.MarkdownText;
 import org.parasift.token.Tokenizer;
@@ -42,13 +42,13 @@ public final class TopicRegression {
     TopicRegression(
             List<TopicArticle> articles,
             int columns,
-            BiFunction<Page, String, Row> features,
+            BiFunction<AnalyzedPage, String, Row> features,
             double cost,
             Settings settings) {
         this.columns = columns;
         this.cost = cost;
         this.settings = settings;
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (TopicArticle article : articles) {
             Row whole = features.apply(open(article.text(), page), article.title());
             Row lead = features.apply(open(lead(article.text(), settings), page), "");
@@ -88,7 +88,7 @@ public final class TopicRegression {
         return regression.fit(cost, settings.seed());
     }
 
-    static Page open(String text, Page page) {
+    static AnalyzedPage open(String text, AnalyzedPage page) {
         page.open(MarkdownText.plain(ParagraphSplitter.split("", text)), Tokenizer.standard());
         return page;
     }

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.token.Tokenizer;
 
@@ -22,7 +22,7 @@ public final class WordGroups {
 
     /** Parses groups, each of which starts with a line in square brackets. An empty string gives none. */
     public WordGroups(String lines) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         ArticleWords extractor = new ArticleWords();
         boolean ofCountries = false;
         for (String line : lines.lines().toList()) {
@@ -31,7 +31,7 @@ public final class WordGroups {
                 size += ofCountries ? 0 : 1;
             } else if (!line.startsWith("#")) {
                 page.open(line, Tokenizer.standard());
-                FeatureVector words = extractor.count(page, "");
+                FeatureBuffer words = extractor.count(page, "");
                 for (int i = 0; i < words.size(); i++) {
                     if (ofCountries) {
                         countries.add(words.key(i));

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.train.internal.settings.Settings;
 
@@ -32,7 +32,7 @@ public final class WordTraining {
 
     /** Returns a model with both thresholds at 0.5. */
     public TopicModel fit(List<TopicArticle> articles) {
-        Idf idf = idf(articles);
+        IdfTable idf = idf(articles);
         if (idf.size() == 0) {
             return TopicModel.of(0, new long[0], new double[0], idf, 0.5, 0.5);
         }
@@ -55,11 +55,11 @@ public final class WordTraining {
     }
 
     /** Computes the square root of the idf, for words that are frequent enough or belong to a group. */
-    private Idf idf(List<TopicArticle> articles) {
-        Page page = new Page();
+    private IdfTable idf(List<TopicArticle> articles) {
+        AnalyzedPage page = new AnalyzedPage();
         Map<Long, Integer> frequency = new HashMap<>();
         for (TopicArticle article : articles) {
-            FeatureVector counts = words.count(TopicRegression.open(article.text(), page), article.title());
+            FeatureBuffer counts = words.count(TopicRegression.open(article.text(), page), article.title());
             for (int i = 0; i < counts.size(); i++) {
                 frequency.merge(counts.key(i), 1, Integer::sum);
             }
@@ -74,11 +74,11 @@ public final class WordTraining {
             double idf = StrictMath.log1p((double) articles.size() / frequency.getOrDefault(keys[i], 1));
             weights[i] = (float) (Math.sqrt(idf / typicalIdf) * (groups.isCountry(keys[i]) ? countryScale : 1));
         }
-        return Idf.of(keys, weights);
+        return IdfTable.of(keys, weights);
     }
 
     /** Returns a row with one column per word, followed by one per group. */
-    private TopicRegression.Row row(FeatureVector vector, Idf idf, int[] groupOf) {
+    private TopicRegression.Row row(FeatureBuffer vector, IdfTable idf, int[] groupOf) {
         vector.find(idf.table());
         int[] columns = new int[vector.size() + groups.size()];
         float[] values = new float[columns.length];

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.tribuo.Feature;
 
 /** Extracts the features of a paragraph as Tribuo features with readable names. */
@@ -16,7 +16,7 @@ public final class NamedFeatures {
     private NamedFeatures() {}
 
     /** Rejects IDF, which depends on the training data and would not be stored in a Tribuo model. */
-    public static FeatureExtractor compile(FeatureRecipe recipe) {
+    public static Extractor compile(Recipe recipe) {
         if (recipe.weighting().idf()) {
             throw new IllegalArgumentException(
                     "recipe with idf=yes (expected idf=no; Tribuo's IDFTransformation can weight the data set)");
@@ -25,9 +25,9 @@ public final class NamedFeatures {
     }
 
     /** Returns a new list, sorted by name. */
-    public static List<Feature> of(FeatureExtractor extractor, Page page, int paragraph, String prefix) {
-        FeatureVector vector = new FeatureVector();
-        FeatureNames names = new FeatureNames();
+    public static List<Feature> of(Extractor extractor, AnalyzedPage page, int paragraph, String prefix) {
+        FeatureBuffer vector = new FeatureBuffer();
+        KeyNames names = new KeyNames();
         extractor.extract(page, paragraph, vector);
         extractor.extract(page, paragraph, names);
         SortedMap<String, Double> values = new TreeMap<>();

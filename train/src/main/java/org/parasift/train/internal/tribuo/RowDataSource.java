@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -31,11 +31,11 @@ public final class RowDataSource implements DataSource<Label> {
     private static final String DESCRIPTION = "Parasift corpus ";
 
     private final List<org.parasift.train.corpus.Example> rows;
-    private final FeatureExtractor extractor;
+    private final Extractor extractor;
     private final DataSourceProvenance provenance;
 
     /** Creates a source for some rows of a corpus, skipping unsure ones. The recipe must not need an IDF. */
-    public RowDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, FeatureRecipe recipe) {
+    public RowDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, Recipe recipe) {
         this.rows = rows.stream().filter(row -> row.counts()).toList();
         this.extractor = NamedFeatures.compile(recipe);
         String files = corpus.hashes().toString().replace('\n', ' ');
@@ -43,15 +43,15 @@ public final class RowDataSource implements DataSource<Label> {
     }
 
     /** Returns the default recipe of a corpus without IDF, which a Tribuo model would not store. */
-    public static FeatureRecipe defaultRecipe(Corpus corpus) {
-        return corpus.plain() ? FeatureRecipe.texts().with(Weighting.SUBLINEAR_L2) : FeatureRecipe.articles();
+    public static Recipe defaultRecipe(Corpus corpus) {
+        return corpus.plain() ? Recipe.texts().with(Weighting.SUBLINEAR_L2) : Recipe.articles();
     }
 
     /** Finds the recipe of a source of this class. Splitters and views nest the provenance of their source. */
-    public static Optional<FeatureRecipe> recipeIn(Provenance provenance) {
+    public static Optional<Recipe> recipeIn(Provenance provenance) {
         if (provenance instanceof StringProvenance text && text.getValue().startsWith(DESCRIPTION)) {
-            return Optional.of(FeatureRecipe.parse(
-                    text.getValue().substring(text.getValue().indexOf('\n'))));
+            return Optional.of(
+                    Recipe.parse(text.getValue().substring(text.getValue().indexOf('\n'))));
         }
         return provenance instanceof ObjectProvenance object
                 ? StreamSupport.stream(object.spliterator(), false)
@@ -61,9 +61,9 @@ public final class RowDataSource implements DataSource<Label> {
     }
 
     /** Returns one unlabelled example per paragraph, with each feature under its name and its alias. */
-    public static List<Example<Label>> unlabelled(Article article, FeatureRecipe recipe) {
-        FeatureExtractor extractor = NamedFeatures.compile(recipe);
-        Page page = new Page();
+    public static List<Example<Label>> unlabelled(Article article, Recipe recipe) {
+        Extractor extractor = NamedFeatures.compile(recipe);
+        AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
         return IntStream.range(0, article.paragraphs().size())
                 .mapToObj(paragraph -> example(LabelFactory.UNKNOWN_LABEL, extractor, page, paragraph))
@@ -71,7 +71,7 @@ public final class RowDataSource implements DataSource<Label> {
                 .toList();
     }
 
-    private static Example<Label> example(Label label, FeatureExtractor extractor, Page page, int paragraph) {
+    private static Example<Label> example(Label label, Extractor extractor, AnalyzedPage page, int paragraph) {
         List<Feature> features = NamedFeatures.of(extractor, page, paragraph, "");
         features.add(new Feature("constant", 1));
         return new ArrayExample<>(label, features);
@@ -79,12 +79,12 @@ public final class RowDataSource implements DataSource<Label> {
 
     @Override
     public Iterator<Example<Label>> iterator() {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         return IntStream.range(0, rows.size()).mapToObj(r -> example(r, page)).iterator();
     }
 
     /** Converts a row. The page must have been used for the row before it. */
-    private Example<Label> example(int r, Page page) {
+    private Example<Label> example(int r, AnalyzedPage page) {
         var row = rows.get(r);
         if (r == 0 || !row.article().equals(rows.get(r - 1).article())) {
             page.open(row.article(), extractor.tokenizer());

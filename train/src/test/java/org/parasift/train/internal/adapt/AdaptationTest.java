@@ -20,7 +20,7 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.text.Article;
 import org.parasift.train.HandSetNetwork;
 import org.parasift.train.corpus.Corpus;
@@ -58,7 +58,7 @@ class AdaptationTest {
 
     /** Keeps every line of these articles. */
     private static Model model() {
-        FeatureRecipe recipe = FeatureRecipe.parse("""
+        Recipe recipe = Recipe.parse("""
                 recipe 1
                 tokens accent-apostrophe
                 words orders=1
@@ -169,12 +169,7 @@ class AdaptationTest {
     @Test
     void aLinearModelCannotBeAdapted() {
         Model linear = ModelImpl.linear(
-                FeatureRecipe.texts(),
-                List.of("on-topic", "spam"),
-                Link.SOFTMAX,
-                new double[2],
-                new long[0],
-                new double[0]);
+                Recipe.texts(), List.of("on-topic", "spam"), Link.SOFTMAX, new double[2], new long[0], new double[0]);
         assertThatThrownBy(() -> adapt(linear, SITE, Corpus.EMPTY, 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("requires a network");

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -28,10 +28,10 @@ class ExtractedRowsTest {
         List<Example> part = new ArrayList<>(all.subList(60, 120));
         part.addAll(all.subList(0, 30));
         part.removeIf(row -> row.label().equals("label2"));
-        for (FeatureRecipe recipe : List.of(
-                FeatureRecipe.texts(),
-                FeatureRecipe.texts().with(Weighting.TFIDF),
-                FeatureRecipe.articles().with(Weighting.TFIDF))) {
+        for (Recipe recipe : List.of(
+                Recipe.texts(),
+                Recipe.texts().with(Weighting.TFIDF),
+                Recipe.articles().with(Weighting.TFIDF))) {
             ExtractedRows rows = new ExtractedRows(all, recipe);
             assertThat(bytes(rows.fit(part, spec, 1))).isEqualTo(bytes(Fitter.fit(part, recipe, spec, 1)));
             assertThat(bytes(rows.fit(spec, 1))).isEqualTo(bytes(Fitter.fit(all, recipe, spec, 1)));
@@ -41,7 +41,7 @@ class ExtractedRowsTest {
     @Test
     void namesAreThoseThatAllRowsGive() {
         List<Example> all = FitterTest.rows(200, 3);
-        ExtractedRows rows = new ExtractedRows(all, FeatureRecipe.texts());
+        ExtractedRows rows = new ExtractedRows(all, Recipe.texts());
         Model model = rows.fit(TrainerSpec.USUAL, 1);
         assertThat(rows.names(model)).hasSizeGreaterThan(100).isEqualTo(StrongestFeaturesTest.names(model, all));
     }

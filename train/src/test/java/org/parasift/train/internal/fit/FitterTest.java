@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -45,7 +45,7 @@ public class FitterTest {
             })
     void everyTrainerLearnsTheSeeds(String trainer) throws IOException {
         Corpus seeds = CorpusReader.readSeeds(SEEDS);
-        Model model = Fitter.fit(seeds.counted(), FeatureRecipe.articles(), TrainerSpec.parse(trainer), 1);
+        Model model = Fitter.fit(seeds.counted(), Recipe.articles(), TrainerSpec.parse(trainer), 1);
         assertThat(model.labels()).containsExactly("on-topic", "spam");
         assertThat(right(model, seeds.counted())).isGreaterThan(90);
     }
@@ -54,8 +54,7 @@ public class FitterTest {
     @ValueSource(strings = {"logistic", "liblinear", "liblinear(loss=svm)", "naive-bayes"})
     void everyTrainerLearnsManyLabels(String trainer) {
         List<Example> rows = rows(240, 6);
-        for (FeatureRecipe recipe :
-                List.of(FeatureRecipe.texts(), FeatureRecipe.texts().with(Weighting.TFIDF))) {
+        for (Recipe recipe : List.of(Recipe.texts(), Recipe.texts().with(Weighting.TFIDF))) {
             Model model = Fitter.fit(rows, recipe, TrainerSpec.parse(trainer), 1);
             assertThat(model.labels()).hasSize(6);
             assertThat(right(model, rows)).isGreaterThan(230);
@@ -66,15 +65,15 @@ public class FitterTest {
     @ValueSource(strings = {"logistic", "liblinear", "liblinear(loss=svm)", "naive-bayes"})
     void theSameRowsGiveTheSameBytesInAnyLocaleAndTimeZone(String trainer) throws IOException {
         List<Example> rows = rows(120, 3);
-        byte[] first = bytes(Fitter.fit(rows, FeatureRecipe.texts(), TrainerSpec.parse(trainer), 1));
+        byte[] first = bytes(Fitter.fit(rows, Recipe.texts(), TrainerSpec.parse(trainer), 1));
         Locale locale = Locale.getDefault();
         TimeZone zone = TimeZone.getDefault();
         try {
             Locale.setDefault(Locale.forLanguageTag("tr-TR"));
             TimeZone.setDefault(TimeZone.getTimeZone("Pacific/Chatham"));
             // Training something else first moves every hidden random state.
-            Fitter.fit(rows(60, 4), FeatureRecipe.texts(), TrainerSpec.parse(trainer), 2);
-            byte[] second = bytes(Fitter.fit(rows, FeatureRecipe.texts(), TrainerSpec.parse(trainer), 1));
+            Fitter.fit(rows(60, 4), Recipe.texts(), TrainerSpec.parse(trainer), 2);
+            byte[] second = bytes(Fitter.fit(rows, Recipe.texts(), TrainerSpec.parse(trainer), 1));
             assertThat(second).isEqualTo(first);
         } finally {
             Locale.setDefault(locale);
@@ -86,14 +85,14 @@ public class FitterTest {
     void marginsAreCalibratedHoweverFewRowsThereAre() {
         for (int count : new int[] {2, 3, 4, 7}) {
             List<Example> rows = rows(count, 2);
-            Model model = Fitter.fit(rows, FeatureRecipe.texts(), TrainerSpec.parse("liblinear(loss=svm)"), 1);
+            Model model = Fitter.fit(rows, Recipe.texts(), TrainerSpec.parse("liblinear(loss=svm)"), 1);
             assertThat(right(model, rows)).isGreaterThanOrEqualTo(count / 2);
         }
     }
 
     @Test
     void oneLabelIsRefused() {
-        assertThatThrownBy(() -> Fitter.fit(rows(10, 1), FeatureRecipe.texts(), TrainerSpec.USUAL, 1))
+        assertThatThrownBy(() -> Fitter.fit(rows(10, 1), Recipe.texts(), TrainerSpec.USUAL, 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("two labels or more");
     }
@@ -133,8 +132,8 @@ public class FitterTest {
     void rowsWeighedOnceEqualRowsExtractedAgain() throws IOException {
         List<Example> examples = CorpusReader.readSeeds(SEEDS).counted();
         List<String> labels = List.of("on-topic", "spam");
-        for (FeatureRecipe recipe : List.of(FeatureRecipe.texts(), FeatureRecipe.articles())) {
-            FeatureRecipe tfidf = recipe.with(Weighting.TFIDF);
+        for (Recipe recipe : List.of(Recipe.texts(), Recipe.articles())) {
+            Recipe tfidf = recipe.with(Weighting.TFIDF);
             MatrixExtractor.Extracted once =
                     MatrixExtractor.weigh(examples, MatrixExtractor.counts(examples, labels, tfidf), tfidf);
             FeatureMatrix again = MatrixExtractor.extract(

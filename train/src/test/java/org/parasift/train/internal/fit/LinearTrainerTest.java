@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TrainerSpec;
@@ -103,7 +103,7 @@ class LinearTrainerTest {
         return MatrixExtractor.extract(
                 examples,
                 examples.stream().map(Example::label).distinct().sorted().toList(),
-                FeatureRecipe.texts().with(Weighting.SUBLINEAR_L2).compile());
+                Recipe.texts().with(Weighting.SUBLINEAR_L2).compile());
     }
 
     private static MutableDataset<Label> dataset(FeatureMatrix rows) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
 import org.parasift.text.Article;
 import org.parasift.token.Token;
@@ -29,7 +29,7 @@ class StrongestFeaturesTest {
     @Test
     void theStrongestFeaturesGetTheirNames() {
         List<Example> rows = FitterTest.rows(60, 2);
-        Model model = Fitter.fit(rows, FeatureRecipe.texts(), TrainerSpec.USUAL, 1);
+        Model model = Fitter.fit(rows, Recipe.texts(), TrainerSpec.USUAL, 1);
         assertThat(names(model, rows).values()).hasSizeGreaterThan(100).allMatch(name -> name.startsWith("word:w"));
     }
 
@@ -41,7 +41,7 @@ class StrongestFeaturesTest {
         List<Example> rows = new ArrayList<>(FitterTest.rows(20, 2));
         rows.add(row(word));
         rows.add(row(pair));
-        Model model = Fitter.fit(FitterTest.rows(20, 2), FeatureRecipe.texts(), TrainerSpec.USUAL, 1);
+        Model model = Fitter.fit(FitterTest.rows(20, 2), Recipe.texts(), TrainerSpec.USUAL, 1);
         assertThatThrownBy(() -> names(model, rows))
                 .isInstanceOf(FeatureCollisionException.class)
                 .hasMessageContaining("'word:" + word + "'")

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.model.TextScores;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.text.Article;
 import org.parasift.train.fit.TrainerSpec;
 
 class TextScoreFitterTest {
-    private static final FeatureExtractor WORDS = FeatureRecipe.texts().compile();
+    private static final Extractor WORDS = Recipe.texts().compile();
     private static final List<String> TEXTS = List.of("army", "gown", "treaty");
 
     /** Has 20 rows of each text in turn, of which only those of "gown" are positive. */
@@ -57,10 +57,10 @@ class TextScoreFitterTest {
         return result[0];
     }
 
-    private static FeatureVector features(String text) {
-        Page page = new Page();
+    private static FeatureBuffer features(String text) {
+        AnalyzedPage page = new AnalyzedPage();
         page.open(Article.of(text, List.of(text)), WORDS.tokenizer());
-        FeatureVector vector = new FeatureVector();
+        FeatureBuffer vector = new FeatureBuffer();
         WORDS.extract(page, 0, vector);
         return vector;
     }

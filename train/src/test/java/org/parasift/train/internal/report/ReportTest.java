@@ -24,7 +24,7 @@ import org.parasift.classify.internal.math.tree.Trees.Node.Split;
 import org.parasift.classify.internal.model.BoostedEngine;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.Runs;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -330,7 +330,7 @@ class ReportTest {
 
     /** Spam is what is short; how sure that is depends on a single threshold. */
     private static Model trees() {
-        FeatureRecipe recipe = FeatureRecipe.parse("""
+        Recipe recipe = Recipe.parse("""
                 recipe 1
                 tokens accent-apostrophe
                 shape

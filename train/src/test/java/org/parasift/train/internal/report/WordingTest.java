@@ -20,7 +20,7 @@ import org.parasift.features.internal.family.PositionColumns;
 import org.parasift.features.internal.family.RepetitionColumns;
 import org.parasift.features.internal.family.RunColumns;
 import org.parasift.features.internal.family.ShapeColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.token.Tailoring;
@@ -58,7 +58,7 @@ class WordingTest {
     /** A new column without words fails here. */
     @Test
     void everyColumnHasWords() throws IOException {
-        FeatureRecipe recipe = new FeatureRecipe(
+        Recipe recipe = new Recipe(
                 EnumSet.noneOf(Tailoring.class),
                 List.of(
                         new ShapeColumns(),

@@ -25,9 +25,9 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.model.ModelImpl;
 import org.parasift.classify.internal.model.TopicModel;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
@@ -56,18 +56,18 @@ class ArticleTuningRouteTest {
 
     /** Drops short lines, and articles without the word "treaty". */
     private static Model base() {
-        FeatureRecipe recipe = FeatureRecipe.parse("""
+        Recipe recipe = Recipe.parse("""
                 recipe 1
                 tokens
                 words orders=1,2
                 shape
                 weighting tf=count idf=no norm=l2
                 """);
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open("treaty", Tokenizer.standard());
         long[] key = {new ArticleWords().count(page, "").key(0)};
         return ModelImpl.of(HandSetNetwork.droppingShortLines(recipe))
-                .withNewsTopic(TopicModel.of(-5, key, new double[] {100}, Idf.of(key, new float[] {1}), 0.5, 0.5));
+                .withNewsTopic(TopicModel.of(-5, key, new double[] {100}, IdfTable.of(key, new float[] {1}), 0.5, 0.5));
     }
 
     /** Has two paragraphs of story, an advertisement that the base model misses, and a short line that it finds. */

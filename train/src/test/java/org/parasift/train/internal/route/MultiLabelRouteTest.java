@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.internal.parts.multilabel.MultiLabelModelImpl;
 import org.parasift.features.internal.family.PositionColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.train.Runs;
 import org.parasift.train.Training;
@@ -93,16 +93,16 @@ class MultiLabelRouteTest {
 
     @Test
     void theBestCandidateIsTrained() throws IOException {
-        FeatureRecipe blind = new FeatureRecipe(Set.of(), List.of(new PositionColumns(false)), Weighting.BINARY);
+        Recipe blind = new Recipe(Set.of(), List.of(new PositionColumns(false)), Weighting.BINARY);
         TrainingOptions options = TrainingOptions.builder()
                 .addRecipe(new NamedRecipe("blind", blind))
-                .addRecipe(new NamedRecipe("words", FeatureRecipe.named("words").orElseThrow()))
+                .addRecipe(new NamedRecipe("words", Recipe.named("words").orElseThrow()))
                 .build();
         Outcome.MultiLabel result = new MultiLabelRoute(data(100, 1), options).train(Progress.NONE);
         assertThat(result.tried()).hasSize(2);
         assertThat(result.chosen().candidate().name()).isEqualTo("words");
         assertThat(MultiLabelModelImpl.of(result.classifier().model()).recipe())
-                .isEqualTo(FeatureRecipe.named("words").orElseThrow());
+                .isEqualTo(Recipe.named("words").orElseThrow());
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.train.Runs;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.calibration.CalibrationMethod;
@@ -30,8 +30,8 @@ class CandidatesTest {
         TrainingOptions.Builder options = TrainingOptions.builder()
                 .scratchOption("trainer")
                 .calibration(CalibrationMethod.NONE)
-                .addRecipe(new NamedRecipe("texts", FeatureRecipe.texts()))
-                .addRecipe(new NamedRecipe("usual", FeatureRecipe.articles()));
+                .addRecipe(new NamedRecipe("texts", Recipe.texts()))
+                .addRecipe(new NamedRecipe("usual", Recipe.articles()));
         TrainerSpec.parseAll("logistic(epochs=1|5)").forEach(options::addTrainer);
         Outcome.FromScratch result = (Outcome.FromScratch) Runs.train(Runs.read(SEEDS), options, Progress.NONE);
         Choice choice = result.choice().orElseThrow();

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.internal.family.PositionColumns;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -45,7 +45,7 @@ class DefaultSettingsTest {
 
     @Test
     void onlyAClearLeadReplacesThePreferredCandidate() {
-        FeatureRecipe blind = new FeatureRecipe(Set.of(), List.of(new PositionColumns()), Weighting.BINARY);
+        Recipe blind = new Recipe(Set.of(), List.of(new PositionColumns()), Weighting.BINARY);
         List<Candidate> candidates = List.of(
                 new Candidate(TrainerSpec.USUAL, blind, "blind"),
                 Candidate.of(TrainerSpec.parse("liblinear(cost=30)"), "words"));

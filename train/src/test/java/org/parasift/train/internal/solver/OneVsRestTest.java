@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -221,7 +221,7 @@ class OneVsRestTest {
         return MatrixExtractor.extract(
                 examples,
                 examples.stream().map(Example::label).distinct().sorted().toList(),
-                FeatureRecipe.texts().with(weighting).compile());
+                Recipe.texts().with(weighting).compile());
     }
 
     /** Returns the weights without the biases, by column and then by label. */

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.math.tree.UsedColumns;
 import org.parasift.classify.internal.math.weights.Logistic;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.Buffers;
 
 /**
@@ -87,7 +87,7 @@ public final class ContextColumns {
      * Opens a text that an extractor has read. Each paragraph has {@code outputsEach} first-stage scores, starting with
      * those for boilerplate and unrelated text. The array is read until the next call.
      */
-    public void open(Page page, double[] firstScores, int outputsEach) {
+    public void open(AnalyzedPage page, double[] firstScores, int outputsEach) {
         scores = firstScores;
         outputs = outputsEach;
         size = page.paragraphs();

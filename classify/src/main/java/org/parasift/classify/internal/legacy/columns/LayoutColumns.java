@@ -12,7 +12,7 @@ import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.GuardedPattern;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.text.Chars;
 
 /**
@@ -130,7 +130,7 @@ public final class LayoutColumns {
     }
 
     /** Creates the columns. The values of unused ones are undefined. */
-    public LayoutColumns(FeatureExtractor extractor, StorySentenceRule rule, UsedColumns used) {
+    public LayoutColumns(Extractor extractor, StorySentenceRule rule, UsedColumns used) {
         this.rule = rule;
         this.used = used;
         scoreColumns = SCORES.stream().mapToInt(extractor.columns()::indexOf).toArray();

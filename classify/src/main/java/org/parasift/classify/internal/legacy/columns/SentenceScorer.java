@@ -1,18 +1,18 @@
 package org.parasift.classify.internal.legacy.columns;
 
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
 
 /** Computes the text scores of part of a paragraph. Not thread-safe. */
 public final class SentenceScorer {
     /** The score of an unmistakable prompt such as "Subscribe now." */
     static final float PROMPT = 4;
 
-    private final FeatureExtractor extractor;
+    private final Extractor extractor;
     private final int spamColumn;
     private final int pageColumn;
     private final int noticeColumn;
-    private final Page sentence = new Page();
+    private final AnalyzedPage sentence = new AnalyzedPage();
     private final float[] row;
 
     /** Three text scores, as log-odds of boilerplate. */
@@ -37,7 +37,7 @@ public final class SentenceScorer {
     }
 
     /** Takes the positions of the three scores among the extractor's columns. */
-    SentenceScorer(FeatureExtractor extractor, int spamColumn, int pageColumn, int noticeColumn) {
+    SentenceScorer(Extractor extractor, int spamColumn, int pageColumn, int noticeColumn) {
         this.extractor = extractor;
         this.spamColumn = spamColumn;
         this.pageColumn = pageColumn;

@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.math.weights;
 
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /**
  * Stores 8-bit weights as a model file does, and scales them when they are used. They need no conversion on loading,
@@ -49,7 +49,7 @@ final class ByteMatrix implements WeightMatrix {
     }
 
     @Override
-    public void score(double[] bias, FeatureVector vector, double[] into) {
+    public void score(double[] bias, FeatureBuffer vector, double[] into) {
         int column = 0;
         for (; column + 2 < scales.length; column += 3) {
             scoreThree(bias, vector, column, into);
@@ -59,7 +59,7 @@ final class ByteMatrix implements WeightMatrix {
         }
     }
 
-    private double scoreOne(double[] bias, FeatureVector vector, int column) {
+    private double scoreOne(double[] bias, FeatureBuffer vector, int column) {
         double score = bias[column];
         int size = vector.size();
         for (int i = 0; i < size; i++) {
@@ -69,7 +69,7 @@ final class ByteMatrix implements WeightMatrix {
     }
 
     /** Scores three columns at once. The sums stay in registers, and their additions overlap. */
-    private void scoreThree(double[] bias, FeatureVector vector, int column, double[] into) {
+    private void scoreThree(double[] bias, FeatureBuffer vector, int column, double[] into) {
         double a = bias[column];
         double b = bias[column + 1];
         double c = bias[column + 2];

@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.math.weights;
 
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /** Stores weights in single precision. */
 final class FloatMatrix implements WeightMatrix {
@@ -22,7 +22,7 @@ final class FloatMatrix implements WeightMatrix {
     }
 
     @Override
-    public void score(double[] bias, FeatureVector vector, double[] into) {
+    public void score(double[] bias, FeatureBuffer vector, double[] into) {
         int column = 0;
         for (; column + 3 < columns; column += 4) {
             scoreFour(bias, vector, column, into);
@@ -36,7 +36,7 @@ final class FloatMatrix implements WeightMatrix {
         }
     }
 
-    private double scoreOne(double[] bias, FeatureVector vector, int column) {
+    private double scoreOne(double[] bias, FeatureBuffer vector, int column) {
         double score = bias[column];
         int size = vector.size();
         for (int i = 0; i < size; i++) {
@@ -46,7 +46,7 @@ final class FloatMatrix implements WeightMatrix {
     }
 
     /** Scores two columns at once, like {@link #scoreFour}. */
-    private void scoreTwo(double[] bias, FeatureVector vector, int column, double[] into) {
+    private void scoreTwo(double[] bias, FeatureBuffer vector, int column, double[] into) {
         double a = bias[column];
         double b = bias[column + 1];
         int size = vector.size();
@@ -61,7 +61,7 @@ final class FloatMatrix implements WeightMatrix {
     }
 
     /** Scores four columns at once. The sums stay in registers, and their additions overlap. */
-    private void scoreFour(double[] bias, FeatureVector vector, int column, double[] into) {
+    private void scoreFour(double[] bias, FeatureBuffer vector, int column, double[] into) {
         double a = bias[column];
         double b = bias[column + 1];
         double c = bias[column + 2];

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.math.weights;
 
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /**
  * Stores three columns of 8-bit weights in the spare bits of a hash table with {@value Quantization#COMPACT_BITS}-bit
@@ -55,7 +55,7 @@ public final class InlineWeights {
     }
 
     /** Writes the scores of a vector whose features were looked up in the table. */
-    public void score(double[] bias, FeatureVector vector, double[] into) {
+    public void score(double[] bias, FeatureBuffer vector, double[] into) {
         double a = bias[0];
         double b = bias[1];
         double c = bias[2];

@@ -6,9 +6,9 @@ import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /**
  * Stores a linear model as one row of weights per key. A two-label model usually keeps only the difference, as one
@@ -96,12 +96,12 @@ public final class LinearWeights {
     }
 
     /** Returns a copy that uses the idf's table if it has the same keys, so that one lookup serves both. */
-    public LinearWeights sharing(Idf idf) {
+    public LinearWeights sharing(IdfTable idf) {
         return hasKeysOf(idf) ? new LinearWeights(this, idf.table()) : this;
     }
 
     /** Tests whether the idf has the same keys in the same rows. */
-    public boolean hasKeysOf(Idf idf) {
+    public boolean hasKeysOf(IdfTable idf) {
         boolean same = idf.size() == keys.length && idf.steps().keyBits() == quantization.keyBits();
         for (int i = 0; i < keys.length && same; i++) {
             same = idf.key(i) == keys[i];
@@ -152,7 +152,7 @@ public final class LinearWeights {
     }
 
     /** Tests whether the model knows any feature of a vector. */
-    public boolean knowsAny(FeatureVector vector) {
+    public boolean knowsAny(FeatureBuffer vector) {
         vector.find(table);
         for (int i = 0; i < vector.size(); i++) {
             if (vector.row(i) > 0) {
@@ -163,7 +163,7 @@ public final class LinearWeights {
     }
 
     /** Returns the terms that sum exactly to one column's score, starting with the bias. */
-    public List<Reason> reasons(FeatureVector vector, FeatureNames names, int column) {
+    public List<Reason> reasons(FeatureBuffer vector, KeyNames names, int column) {
         List<Reason> reasons = new ArrayList<>();
         reasons.add(new Reason("bias", 1, bias[column]));
         for (int i = 0; i < vector.size(); i++) {
@@ -176,7 +176,7 @@ public final class LinearWeights {
     }
 
     /** Writes each column's score: its bias plus the sum of value times weight, in feature order. */
-    public void score(FeatureVector vector, double[] into) {
+    public void score(FeatureBuffer vector, double[] into) {
         vector.find(table);
         if (inline != null) {
             inline.score(bias, vector, into);

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /** Derives linear weights from others by compacting them, merging two labels into one column, or adding to a column. */
 public final class WeightChanges {
@@ -117,7 +117,7 @@ public final class WeightChanges {
     }
 
     /** Returns the idf of the features that have weights, in the same rows and quantized to 256 levels. */
-    private static Idf only(LinearWeights weights, Idf idf) {
+    private static IdfTable only(LinearWeights weights, IdfTable idf) {
         long[] keys = new long[weights.rows()];
         Arrays.setAll(keys, weights::key);
         float[] found = new float[keys.length];
@@ -132,6 +132,7 @@ public final class WeightChanges {
             }
         }
         least = Math.min(least, most);
-        return Idf.compact(keys, found, new Idf.Steps(weights.quantization().keyBits(), least, (most - least) / 255));
+        return IdfTable.compact(
+                keys, found, new IdfTable.Steps(weights.quantization().keyBits(), least, (most - least) / 255));
     }
 }

@@ -1,13 +1,13 @@
 package org.parasift.classify.internal.math.weights;
 
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /** Holds one weight per feature and column. Row 0 has the zeros of unknown features. Immutable and thread-safe. */
 interface WeightMatrix {
     float weight(int row, int column);
 
     /** Writes each column's bias plus the sum of value times weight, for a vector whose rows have been looked up. */
-    void score(double[] bias, FeatureVector vector, double[] into);
+    void score(double[] bias, FeatureBuffer vector, double[] into);
 
     static void requireFinite(double value) {
         if (!Double.isFinite(value)) {

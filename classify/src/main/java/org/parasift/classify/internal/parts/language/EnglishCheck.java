@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.parts.language;
 
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /** Tells English from all other languages, including unknown ones. Allocates nothing. Owned by one thread. */
 public interface EnglishCheck {
@@ -8,7 +8,7 @@ public interface EnglishCheck {
     LanguageMix measure(char[] text, int from, int to);
 
     /** Does the same for the first characters of an open page, whose tokens it may use. */
-    default LanguageMix measure(Page page, int length) {
+    default LanguageMix measure(AnalyzedPage page, int length) {
         return measure(page.chars(), 0, length);
     }
 

@@ -5,8 +5,8 @@ import java.util.Set;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
 import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.hash.FeatureKeys;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.text.ArticleEntries;
@@ -20,8 +20,8 @@ import org.parasift.features.internal.text.WordEntries.Field;
  * words. It supports one score over binary unigrams. Owned by one thread.
  */
 final class EntryScorer {
-    private static final FeatureRecipe UNIGRAMS =
-            new FeatureRecipe(Set.of(), List.of(new WordGrams(Orders.of(1))), Weighting.BINARY_L2);
+    private static final Recipe UNIGRAMS =
+            new Recipe(Set.of(), List.of(new WordGrams(Orders.of(1))), Weighting.BINARY_L2);
 
     private final SampleScorer scorer;
     private final boolean isSupported;
@@ -36,7 +36,7 @@ final class EntryScorer {
     }
 
     /** Returns whether a range of a page has the same tokens there as it would have alone. */
-    boolean canScore(Page page, int from, int to) {
+    boolean canScore(AnalyzedPage page, int from, int to) {
         if (!isSupported || page.paragraphs() == 0 || !page.entries().isStandard()) {
             return false;
         }

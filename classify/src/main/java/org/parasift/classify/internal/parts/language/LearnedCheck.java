@@ -2,8 +2,8 @@ package org.parasift.classify.internal.parts.language;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.token.Tokenizer;
 
 /**
@@ -40,8 +40,8 @@ public final class LearnedCheck implements EnglishCheck {
     private final EntryScorer englishEntries;
     private final int english;
     private final Letters letters = new Letters();
-    private final Page page = new Page();
-    private final FeatureVector features = new FeatureVector();
+    private final AnalyzedPage page = new AnalyzedPage();
+    private final FeatureBuffer features = new FeatureBuffer();
     private final double[] wordScore = new double[1];
     private final double[] scores;
 
@@ -49,7 +49,7 @@ public final class LearnedCheck implements EnglishCheck {
     private boolean scored;
 
     /** The page whose text is being measured, or null if it is not from one. */
-    private @Nullable Page source;
+    private @Nullable AnalyzedPage source;
 
     LearnedCheck(List<String> codes, SampleScorer languages, SampleScorer englishWords) {
         this.languages = languages;
@@ -72,7 +72,7 @@ public final class LearnedCheck implements EnglishCheck {
     }
 
     @Override
-    public LanguageMix measure(Page article, int length) {
+    public LanguageMix measure(AnalyzedPage article, int length) {
         source = article;
         try {
             return measure(article.chars(), 0, length);

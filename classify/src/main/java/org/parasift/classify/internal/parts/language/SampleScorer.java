@@ -5,24 +5,24 @@ import java.util.function.Supplier;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.parts.multilabel.SparseWeights;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /** Linear classifiers over the n-grams of a short text. Immutable and thread-safe. */
 public final class SampleScorer {
-    private final FeatureRecipe recipe;
-    private final FeatureExtractor extractor;
+    private final Recipe recipe;
+    private final Extractor extractor;
     private final int outputs;
     private final Supplier<SparseWeights> weights;
 
     /** Creates a scorer for weights that were trained on a recipe without learned tables. */
-    public SampleScorer(FeatureRecipe recipe, SparseWeights weights) {
+    public SampleScorer(Recipe recipe, SparseWeights weights) {
         this(recipe, weights.labels(), () -> weights);
     }
 
-    private SampleScorer(FeatureRecipe recipe, int outputs, Supplier<SparseWeights> weights) {
+    private SampleScorer(Recipe recipe, int outputs, Supplier<SparseWeights> weights) {
         this.recipe = recipe;
         this.extractor = recipe.compile();
         this.outputs = outputs;
@@ -33,7 +33,7 @@ public final class SampleScorer {
         return outputs;
     }
 
-    FeatureRecipe recipe() {
+    Recipe recipe() {
         return recipe;
     }
 
@@ -42,7 +42,7 @@ public final class SampleScorer {
     }
 
     /** Writes the scores of the text that is open in a page. */
-    void score(Page page, FeatureVector scratch, double[] into) {
+    void score(AnalyzedPage page, FeatureBuffer scratch, double[] into) {
         extractor.bags(page, 0, scratch);
         weights.get().score(scratch, into);
     }
@@ -64,7 +64,7 @@ public final class SampleScorer {
     }
 
     static SampleScorer read(ModelReader from) {
-        FeatureRecipe recipe = FeatureRecipe.parse(from.readText("recipe"));
+        Recipe recipe = Recipe.parse(from.readText("recipe"));
         int outputs = SparseWeights.peekLabels(from);
         return new SampleScorer(recipe, outputs, from.defer(SparseWeights::skip, SparseWeights::read));
     }

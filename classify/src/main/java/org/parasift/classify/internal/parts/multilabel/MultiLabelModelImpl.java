@@ -23,12 +23,12 @@ import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.text.ParagraphSplitter;
 
 /** The contents of a multi-label model file. A label's score is its log-odds before calibration. Immutable and thread-safe. */
@@ -38,9 +38,9 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     private static final List<String> SECTIONS =
             List.of(ModelContainer.MULTI_LABEL, "ENCD", "VECS", "RECP", "LABL", "IDFS", "CALI", "MANI", "GOLD");
 
-    private final FeatureRecipe recipe;
-    private final FeatureExtractor extractor;
-    private final Optional<Idf> idf;
+    private final Recipe recipe;
+    private final Extractor extractor;
+    private final Optional<IdfTable> idf;
     private final List<String> labels;
     private final SparseWeights weights;
     private final LabelRule rule;
@@ -48,9 +48,9 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     private final SortedMap<String, String> manifest;
     private final List<String> selfCheckTexts;
     private final ThreadLocal<Scratch> scratch =
-            ThreadLocal.withInitial(() -> new Scratch(new Page(), new FeatureVector()));
+            ThreadLocal.withInitial(() -> new Scratch(new AnalyzedPage(), new FeatureBuffer()));
 
-    private record Scratch(Page page, FeatureVector features) {}
+    private record Scratch(AnalyzedPage page, FeatureBuffer features) {}
 
     /**
      * Creates a model.
@@ -62,8 +62,8 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
      * @throws IllegalArgumentException if the parts do not match
      */
     public MultiLabelModelImpl(
-            FeatureRecipe recipe,
-            Optional<Idf> idf,
+            Recipe recipe,
+            Optional<IdfTable> idf,
             List<String> labels,
             SparseWeights weights,
             LabelRule rule,
@@ -99,7 +99,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
         throw new IllegalArgumentException(model.getClass() + " is not a model of Parasift");
     }
 
-    public FeatureRecipe recipe() {
+    public Recipe recipe() {
         return recipe;
     }
 
@@ -146,7 +146,7 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
     /** Returns the terms that sum exactly to one label's score, starting with the bias. */
     public List<Reason> reasons(String text, int label) {
         Scratch open = extract(text);
-        FeatureNames names = new FeatureNames();
+        KeyNames names = new KeyNames();
         extractor.extract(open.page(), 0, names);
         return weights.reasons(open.features(), names, label);
     }

@@ -11,8 +11,8 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /**
  * The linear models of all labels. Most features matter to few labels, so each feature lists only its own weights, and
@@ -91,14 +91,14 @@ public final class SparseWeights {
     }
 
     /** Returns each label's score: its bias plus the sum of value times weight, in feature order. */
-    public double[] scores(FeatureVector features) {
+    public double[] scores(FeatureBuffer features) {
         double[] scores = new double[biases.length];
         score(features, scores);
         return scores;
     }
 
     /** Writes the {@link #scores} into an array. */
-    public void score(FeatureVector features, double[] scores) {
+    public void score(FeatureBuffer features, double[] scores) {
         writeBiases(scores);
         features.find(table);
         for (int i = 0; i < features.size(); i++) {
@@ -131,7 +131,7 @@ public final class SparseWeights {
     }
 
     /** Returns the terms that sum exactly to one label's score, starting with the bias. */
-    List<Reason> reasons(FeatureVector features, FeatureNames names, int label) {
+    List<Reason> reasons(FeatureBuffer features, KeyNames names, int label) {
         List<Reason> reasons = new ArrayList<>(List.of(new Reason("bias", 1, biases[label])));
         for (int i = 0; i < features.size(); i++) {
             int row = table.row(features.key(i));

@@ -10,7 +10,7 @@ import org.parasift.features.internal.network.EncodedUnit;
 import org.parasift.features.internal.network.Input;
 import org.parasift.features.internal.network.SubwordVectors;
 import org.parasift.features.internal.network.TextEncoder;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Paragraph;
 
 /** Encodes the units of a text with what its layout shows about them. Owned by one thread. */
@@ -37,7 +37,7 @@ public final class NetworkInputs {
      * @param page has the layout's article open
      * @param prose the result of {@link #prose}
      */
-    public void encode(UnitLayout units, Page page, Window window, boolean otherLanguage, long prose) {
+    public void encode(UnitLayout units, AnalyzedPage page, Window window, boolean otherLanguage, long prose) {
         encode(units, window, otherLanguage, prose, unit -> encoder.add(page, unit));
     }
 
@@ -63,7 +63,7 @@ public final class NetworkInputs {
     }
 
     /** Encodes the first paragraph of a page as an article of one unit. */
-    public void encode(Page page) {
+    public void encode(AnalyzedPage page) {
         int length = page.length(0);
         encoder.clear(false);
         encoder.add(page, 0);

@@ -7,8 +7,8 @@ import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.vectors.Subwords;
 import org.parasift.features.internal.vectors.VectorTable;
 
@@ -20,13 +20,13 @@ public final class FoldedSubwords {
     private static final double NORM_SMOOTHING = 3;
 
     /** The key of each subword and the length of its vector. */
-    private final Idf lengths;
+    private final IdfTable lengths;
 
     private final Subwords vocabulary;
     private final float step;
     private final byte[] levels;
 
-    private FoldedSubwords(Idf lengths, boolean splitsWords, float step, byte[] levels) {
+    private FoldedSubwords(IdfTable lengths, boolean splitsWords, float step, byte[] levels) {
         if (!Float.isFinite(step * Byte.MAX_VALUE * Byte.MAX_VALUE)) {
             throw new IllegalArgumentException("subword weight step " + step + " (expected a finite number)");
         }
@@ -61,10 +61,10 @@ public final class FoldedSubwords {
             }
         }
         return new FoldedSubwords(
-                Idf.compact(
+                IdfTable.compact(
                         Arrays.copyOf(sortedKeys, size),
                         Arrays.copyOf(sortedLengths, size),
-                        new Idf.Steps(KEY_BITS, 0, maxLength / 255)),
+                        new IdfTable.Steps(KEY_BITS, 0, maxLength / 255)),
                 table.subwords().splitsWords(),
                 maxWeight / Byte.MAX_VALUE / Byte.MAX_VALUE,
                 Arrays.copyOf(levels, size));
@@ -80,7 +80,7 @@ public final class FoldedSubwords {
     }
 
     /** Returns the log-odds for the counts of an article's subwords. */
-    double logit(FeatureVector counts) {
+    double logit(FeatureBuffer counts) {
         double sum = 0;
         for (int i = 0; i < counts.size(); i++) {
             sum += term(counts, i);
@@ -89,19 +89,19 @@ public final class FoldedSubwords {
     }
 
     /** Adds a multiple of each subword's part of the log-odds to a map, by row. */
-    void contributions(FeatureVector counts, double factor, Map<Long, Double> into) {
+    void contributions(FeatureBuffer counts, double factor, Map<Long, Double> into) {
         double norm = norm(counts);
         for (int i = 0; i < counts.size(); i++) {
             into.put(counts.key(i), factor * term(counts, i) / norm);
         }
     }
 
-    private double term(FeatureVector counts, int i) {
+    private double term(FeatureBuffer counts, int i) {
         int level = levels[(int) counts.key(i)];
         return Math.sqrt(counts.value(i)) * step * level * Math.abs(level);
     }
 
-    private double norm(FeatureVector counts) {
+    private double norm(FeatureBuffer counts) {
         double squares = 0;
         for (int i = 0; i < counts.size(); i++) {
             double length = lengths.weight((int) counts.key(i));
@@ -123,7 +123,7 @@ public final class FoldedSubwords {
     }
 
     static FoldedSubwords read(ModelReader from) {
-        Idf lengths = WeightSections.readIdf(from);
+        IdfTable lengths = WeightSections.readIdf(from);
         return new FoldedSubwords(
                 lengths,
                 from.readChoice(2, "subword splitting") == 1,

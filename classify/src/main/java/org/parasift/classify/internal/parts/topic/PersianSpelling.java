@@ -2,7 +2,7 @@ package org.parasift.classify.internal.parts.topic;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
@@ -31,7 +31,7 @@ public final class PersianSpelling {
     }
 
     /** Returns a page with the same paragraphs in the standard spelling. That is the given page, or else the scratch page. */
-    static Page standard(Page page, Page scratch) {
+    static AnalyzedPage standard(AnalyzedPage page, AnalyzedPage scratch) {
         StringBuilder text = new StringBuilder();
         List<Paragraph> paragraphs = new ArrayList<>();
         for (int p = 0; p < page.paragraphs(); p++) {

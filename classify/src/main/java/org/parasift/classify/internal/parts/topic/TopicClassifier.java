@@ -8,7 +8,7 @@ import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.math.weights.Logistic;
 import org.parasift.classify.internal.parts.language.LanguageGroup;
 import org.parasift.classify.internal.parts.language.LanguageIdentifier;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 
 /**
  * The weights and thresholds of a topic model. Immutable and thread-safe; {@link TopicScorer} applies them.
@@ -21,7 +21,7 @@ import org.parasift.features.internal.sparse.Idf;
  */
 @SuppressWarnings("exports") // exported only for Parasift's other jars
 public record TopicClassifier(
-        LinearWeights weights, Idf idf, @Nullable SubwordModel subwords, double threshold, double review) {
+        LinearWeights weights, IdfTable idf, @Nullable SubwordModel subwords, double threshold, double review) {
     public TopicClassifier {
         if (weights.outputs() != 1) {
             throw new IllegalArgumentException("topic model with " + weights.outputs() + " outputs (expected 1)");

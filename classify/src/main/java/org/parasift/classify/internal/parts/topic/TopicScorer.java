@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.parts.language.LanguageIdentifier;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.topic.ArticleSubwords;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.features.internal.vectors.Subwords;
@@ -37,24 +37,24 @@ public final class TopicScorer {
     private static final double CERTAIN = 3;
 
     private final LinearWeights weights;
-    private final Idf idf;
+    private final IdfTable idf;
     private final @Nullable SubwordModel second;
     private final ArticleWords words = new ArticleWords();
     private final ArticleSubwords subwords = new ArticleSubwords();
-    private final Page respelled = new Page();
+    private final AnalyzedPage respelled = new AnalyzedPage();
     private final double[] scratch = new double[1];
 
     /** The fraction of the last result that came from the word model. */
     private double wordShare;
 
-    public TopicScorer(LinearWeights weights, Idf idf, @Nullable SubwordModel second) {
+    public TopicScorer(LinearWeights weights, IdfTable idf, @Nullable SubwordModel second) {
         this.weights = weights;
         this.idf = idf;
         this.second = second;
     }
 
     /** Returns the title and the first paragraphs that {@code story} selects, which suffice to identify their language. */
-    public static String languageSample(Page page, String title, IntPredicate story) {
+    public static String languageSample(AnalyzedPage page, String title, IntPredicate story) {
         StringBuilder text = new StringBuilder(title);
         for (int p = 0; p < page.paragraphs() && text.length() < LanguageIdentifier.MAX_LENGTH; p++) {
             if (story.test(p)) {
@@ -65,7 +65,7 @@ public final class TopicScorer {
     }
 
     /** Returns the log-odds for the paragraphs that {@code story} selects. */
-    public double logit(Page page, String title, IntPredicate story, String language) {
+    public double logit(AnalyzedPage page, String title, IntPredicate story, String language) {
         if (second != null && !second.usesWords(language)) {
             wordShare = 0;
             return bySubwords(second.weights(), spelled(page, language), spelled(title, language), story)
@@ -85,15 +85,15 @@ public final class TopicScorer {
     }
 
     /** Splits the log-odds into the contributions of words, largest first. The remainder is reported as {@code bias}. */
-    public List<Reason> explain(Page page, String title, IntPredicate story, String language) {
+    public List<Reason> explain(AnalyzedPage page, String title, IntPredicate story, String language) {
         double logit = logit(page, title, story, language);
         return split(logit, spelled(page, language), spelled(title, language), story);
     }
 
-    private List<Reason> split(double logit, Page page, String title, IntPredicate story) {
+    private List<Reason> split(double logit, AnalyzedPage page, String title, IntPredicate story) {
         double remainder = logit;
         Map<Long, Double> byStem = new HashMap<>();
-        FeatureVector stems = words.weigh(page, title, story, idf);
+        FeatureBuffer stems = words.weigh(page, title, story, idf);
         for (int i = 0; i < stems.size(); i++) {
             byStem.put(stems.key(i), wordShare * stems.value(i) * weights.weightOf(stems.key(i), 0));
         }
@@ -105,7 +105,7 @@ public final class TopicScorer {
         Set<String> distinct = new LinkedHashSet<>(words(title));
         IntStream.range(0, page.paragraphs()).filter(story).forEach(p -> distinct.addAll(words(page.paragraphText(p))));
         List<Reason> reasons = new ArrayList<>();
-        Page single = new Page();
+        AnalyzedPage single = new AnalyzedPage();
         for (String word : distinct) {
             single.open(word, Tokenizer.standard());
             double contribution = take(words.count(single, ""), byStem);
@@ -125,7 +125,7 @@ public final class TopicScorer {
         return reasons;
     }
 
-    private Page spelled(Page page, String language) {
+    private AnalyzedPage spelled(AnalyzedPage page, String language) {
         return isRespelled(language) ? PersianSpelling.standard(page, respelled) : page;
     }
 
@@ -138,7 +138,7 @@ public final class TopicScorer {
         return language.equals(PersianSpelling.LANGUAGE) && second != null && !second.usesWords(language);
     }
 
-    private double bySubwords(FoldedSubwords folded, Page page, String title, IntPredicate story) {
+    private double bySubwords(FoldedSubwords folded, AnalyzedPage page, String title, IntPredicate story) {
         return folded.logit(subwords.count(page, title, story, folded.vocabulary()));
     }
 
@@ -151,7 +151,7 @@ public final class TopicScorer {
     }
 
     /** Removes and sums the contributions of a word's features, so that a shared feature counts for its first word. */
-    private static double take(FeatureVector features, Map<Long, Double> contributions) {
+    private static double take(FeatureBuffer features, Map<Long, Double> contributions) {
         double sum = 0;
         for (int i = 0; i < features.size(); i++) {
             Double contribution = contributions.remove(features.key(i));

@@ -7,7 +7,7 @@ import org.parasift.features.internal.hash.DistinctKeys;
 import org.parasift.features.internal.network.Cosines;
 import org.parasift.features.internal.network.RowSum;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.Chars;
 import org.parasift.token.Tokenizer;
 
@@ -68,7 +68,7 @@ final class Cohesion {
     }
 
     /** Reads two or more paragraphs of a page. */
-    void read(Page page, int[] story, ParagraphWords words) {
+    void read(AnalyzedPage page, int[] story, ParagraphWords words) {
         summaries.clear();
         stems.clear(page.entries().text().tokens().size());
         Arrays.fill(total, 0);
@@ -81,7 +81,7 @@ final class Cohesion {
     }
 
     /** A copy shares the summary of its original, so that a repeated advertisement does not vouch for itself. */
-    private Summary summary(Page page, int paragraph, ParagraphWords words) {
+    private Summary summary(AnalyzedPage page, int paragraph, ParagraphWords words) {
         float[] vector = vector(words);
         for (Summary earlier : summaries) {
             if (Arrays.equals(earlier.vector, vector)) {

@@ -2,7 +2,7 @@ package org.parasift.classify.internal.parts.unrelated;
 
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.classify.internal.text.lines.LineEnds;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.token.Tokenizer;
 
 /**
@@ -32,7 +32,7 @@ final class MixedLines {
     private final WordingWeights wording;
     private final ParagraphWords words;
     private final WordPairs pairs;
-    private final Page page = new Page();
+    private final AnalyzedPage page = new AnalyzedPage();
 
     private record Part(double pitch, boolean isPrompt, boolean isHardNews, boolean isShort) {}
 

@@ -3,8 +3,8 @@ package org.parasift.classify.internal.parts.unrelated;
 import org.parasift.classify.internal.parts.topic.FoldedSubwords;
 import org.parasift.features.internal.network.RowSum;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.text.ArticleEntries;
 import org.parasift.features.internal.text.WordEntries;
 import org.parasift.features.internal.vectors.Subwords;
@@ -15,7 +15,7 @@ public final class ParagraphWords {
     private static final int MAX_TOKENS = 160;
     private static final int MAX_SUBWORDS = 256;
 
-    private final Idf lengths;
+    private final IdfTable lengths;
     private final Subwords vocabulary;
     private final Subwords.Sink sink = this::add;
 
@@ -40,7 +40,7 @@ public final class ParagraphWords {
     }
 
     /** Reads the paragraphs from {@code first} to {@code last}, inclusive, as one. */
-    public void read(Page page, int first, int last) {
+    public void read(AnalyzedPage page, int first, int last) {
         for (int i = 0; i < size; i++) {
             seen[rows[i] / Long.SIZE] = 0;
         }

@@ -8,7 +8,7 @@ import org.parasift.classify.internal.parts.language.Letters;
 import org.parasift.classify.internal.parts.network.Window;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.features.internal.text.Chars;
 
@@ -71,12 +71,12 @@ public final class StoryInputs {
     }
 
     /** Describes the suspects among some paragraphs of a page. A long story is read in windows, so time is linear. */
-    public List<Suspect> suspects(Page page, int[] story) {
+    public List<Suspect> suspects(AnalyzedPage page, int[] story) {
         return suspects(page, story, position -> false);
     }
 
     /** Also describes the paragraphs at the {@code requested} positions in the story. */
-    public List<Suspect> suspects(Page page, int[] story, IntPredicate requested) {
+    public List<Suspect> suspects(AnalyzedPage page, int[] story, IntPredicate requested) {
         List<Suspect> suspects = new ArrayList<>();
         for (int next = 0; story.length > 1 && next < story.length; ) {
             Window window = Window.of(next, story.length);
@@ -86,7 +86,8 @@ public final class StoryInputs {
         return suspects;
     }
 
-    private void addSuspects(Page page, int[] story, Window window, IntPredicate requested, List<Suspect> into) {
+    private void addSuspects(
+            AnalyzedPage page, int[] story, Window window, IntPredicate requested, List<Suspect> into) {
         double[] soft = new double[story.length];
         double[] advertising = new double[story.length];
         double lowest = Double.POSITIVE_INFINITY;
@@ -120,13 +121,13 @@ public final class StoryInputs {
     }
 
     /** Returns the length of a paragraph, in which a Chinese or Japanese character counts as several. */
-    public static int length(Page page, int paragraph) {
+    public static int length(AnalyzedPage page, int paragraph) {
         ArticleText text = page.entries().text();
         return Letters.weightedLength(text.chars(), text.start(paragraph), text.end(paragraph));
     }
 
     /** Tells headlines and lists of names from prose. */
-    private void describeShape(Page page, int paragraph, Inputs inputs) {
+    private void describeShape(AnalyzedPage page, int paragraph, Inputs inputs) {
         String text = page.paragraphText(paragraph);
         inputs.set(Evidence.ENDS_SENTENCE, SentenceBoundaries.isTerminated(text, text.length()) ? 1 : 0);
         int capitalized = 0;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.token.Tokenizer;
 
 /** Describes the paragraphs of an English story that may be pitches. Owned by one thread. */
@@ -45,7 +45,7 @@ public final class StoryPitches {
     }
 
     /** Describes the suspects among some paragraphs of a page, and those at the {@code requested} positions. */
-    public List<Suspect> suspects(Page page, int[] story, IntPredicate requested) {
+    public List<Suspect> suspects(AnalyzedPage page, int[] story, IntPredicate requested) {
         if (story.length < 2) {
             return List.of();
         }
@@ -92,12 +92,12 @@ public final class StoryPitches {
     }
 
     private Inputs describe(String text) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(text, Tokenizer.standard());
         return describe(page, 0);
     }
 
-    private Inputs describe(Page page, int paragraph) {
+    private Inputs describe(AnalyzedPage page, int paragraph) {
         Inputs inputs = new Inputs();
         words.read(page, paragraph, paragraph);
         inputs.describe(words, page.length(paragraph), content);

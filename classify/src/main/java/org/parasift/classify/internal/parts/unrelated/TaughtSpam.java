@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.token.Tokenizer;
 
 /**
@@ -63,7 +63,7 @@ public final class TaughtSpam {
     }
 
     private static List<Example> examples(List<String> texts, boolean isSpam) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         WordPairs pairs = new WordPairs();
         List<Example> all = new ArrayList<>();
         for (String text : texts) {
@@ -79,7 +79,7 @@ public final class TaughtSpam {
     }
 
     /** Adds to the change of each paragraph of a story. The first may be the headline that a teaser names, so it must be a copy. */
-    void addChanges(Page page, int[] story, WordPairs pairs, double[] changes) {
+    void addChanges(AnalyzedPage page, int[] story, WordPairs pairs, double[] changes) {
         for (int i = 0; !examples.isEmpty() && i < story.length; i++) {
             pairs.read(page, story[i], story[i]);
             double similarity = mayBeSimilar(pairs) ? similarity(sorted(pairs)) : 0;

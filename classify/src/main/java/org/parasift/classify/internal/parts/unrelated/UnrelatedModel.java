@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /**
  * The part of a model that finds advertisements and paragraphs on another topic. Immutable and thread-safe.
@@ -44,7 +44,7 @@ public record UnrelatedModel(
     }
 
     /** Returns what fine-tuning adds to the log-odds of each paragraph of a story. */
-    public double[] changes(Page page, int[] story, ParagraphWords words, WordPairs pairs) {
+    public double[] changes(AnalyzedPage page, int[] story, ParagraphWords words, WordPairs pairs) {
         double[] changes = tuning.isPresent() ? tuning.get().changes(page, story, words) : new double[story.length];
         wording.ifPresent(own -> own.taught().addChanges(page, story, pairs, changes));
         return changes;

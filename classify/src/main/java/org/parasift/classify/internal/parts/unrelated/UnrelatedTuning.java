@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /**
  * What a user's labels add to the log-odds that a paragraph is out of place: a linear function of its subwords and of the
@@ -76,7 +76,7 @@ public final class UnrelatedTuning {
      * Returns the change for each paragraph of a story. An increase counts only as far as it exceeds that of the story
      * itself, so labelling sport as spam does not empty an article on sport.
      */
-    public double[] changes(Page page, int[] story, ParagraphWords words) {
+    public double[] changes(AnalyzedPage page, int[] story, ParagraphWords words) {
         double[] changes = new double[story.length];
         for (int i = 0; i < story.length; i++) {
             words.read(page, story[i], story[i]);

@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.parts.unrelated;
 
 import org.parasift.features.internal.hash.FeatureKeys;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.text.ArticleText;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
@@ -45,7 +45,7 @@ public final class WordPairs {
     public WordPairs() {}
 
     /** Reads the paragraphs from {@code first} to {@code last}, inclusive, as one. */
-    public void read(Page page, int first, int last) {
+    public void read(AnalyzedPage page, int first, int last) {
         clear();
         ArticleText text = page.entries().text();
         Tokens tokens = text.tokens();

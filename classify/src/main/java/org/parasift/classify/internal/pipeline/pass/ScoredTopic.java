@@ -12,7 +12,7 @@ import org.parasift.classify.internal.parts.topic.TopicScorer;
 import org.parasift.classify.internal.pipeline.score.UnitScorer;
 import org.parasift.classify.internal.pipeline.unit.ArticleTopic;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /** The result of a topic model for the open article. Reusable; owned by one thread. */
 final class ScoredTopic implements ArticleTopic {
@@ -27,7 +27,7 @@ final class ScoredTopic implements ArticleTopic {
 
     private final TopicClassifier classifier;
     private final TopicScorer scorer;
-    private final Page page;
+    private final AnalyzedPage page;
     private final IntPredicate isStory;
     private final double bias;
 
@@ -37,7 +37,7 @@ final class ScoredTopic implements ArticleTopic {
     private Topic.Status status = Topic.Status.NOT_CHECKED;
 
     /** Creates the result for the texts that are opened in a page; {@code isStory} selects the paragraphs to read. */
-    ScoredTopic(TopicClassifier classifier, Page page, IntPredicate isStory) {
+    ScoredTopic(TopicClassifier classifier, AnalyzedPage page, IntPredicate isStory) {
         this.classifier = classifier;
         this.scorer = classifier.scorer();
         this.page = page;

@@ -13,12 +13,12 @@ import org.parasift.classify.internal.parts.unrelated.ParagraphWords;
 import org.parasift.classify.internal.parts.unrelated.StoryInputs;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /** Selects the units for the second reading of a topic: those that are unlikely to be any kind of spam. Owned by one thread. */
 public final class SpamFreeStory {
 
-    private final Page page;
+    private final AnalyzedPage page;
     private final UnrelatedModel model;
     private final ParagraphWords words;
     private final StoryInputs inputs;
@@ -26,7 +26,7 @@ public final class SpamFreeStory {
     private final double minLength;
     private final double openingLength;
 
-    public SpamFreeStory(Page page, UnrelatedModel model, SubwordVectors vectors, PassSettings settings) {
+    public SpamFreeStory(AnalyzedPage page, UnrelatedModel model, SubwordVectors vectors, PassSettings settings) {
         this.page = page;
         this.model = model;
         this.words = new ParagraphWords(vectors);

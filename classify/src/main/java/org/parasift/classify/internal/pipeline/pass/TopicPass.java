@@ -22,7 +22,7 @@ import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitPrediction;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /**
  * Estimates the topic of an article from its title and its story, which is the units that their own scores keep. An article
@@ -52,7 +52,7 @@ public final class TopicPass implements Pass {
     private final TextModelScorer textScorer;
     private final TextModelScorer storyScorer;
     private final UnitScores storyScores;
-    private final Page page;
+    private final AnalyzedPage page;
     private final ScoredTopic topic;
     private final UnitPrediction ownPrediction;
     private final BitSet story = new BitSet();

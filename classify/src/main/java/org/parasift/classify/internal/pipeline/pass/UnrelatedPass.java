@@ -45,7 +45,7 @@ import org.parasift.classify.internal.pipeline.unit.Unit;
 import org.parasift.classify.internal.pipeline.unit.UnitScores;
 import org.parasift.classify.internal.pipeline.unit.UnitTable;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -86,8 +86,8 @@ public final class UnrelatedPass implements Pass {
         this.scorer = scorer;
         this.policy = policy;
         this.text = new UnrelatedScorer.Reader(model, scorer.text().page(), words, pairs, layer);
-        this.blocks =
-                new UnrelatedScorer.Reader(model, new Page(), words, pairs, OutputLayer.logistic(MarkupScorer.LABELS));
+        this.blocks = new UnrelatedScorer.Reader(
+                model, new AnalyzedPage(), words, pairs, OutputLayer.logistic(MarkupScorer.LABELS));
         this.inputs = new StoryInputs(model.content(), vectors, words);
         this.pitches = model.wording().map(own -> new StoryPitches(model.content(), own.weights(), words, pairs));
         this.settings = settings;

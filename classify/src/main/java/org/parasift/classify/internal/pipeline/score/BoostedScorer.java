@@ -8,8 +8,8 @@ import org.parasift.classify.internal.math.tree.Contributions;
 import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
 import org.parasift.features.internal.text.Buffers;
 
 /** Scores paragraphs with boosted trees over the dense features of a recipe. */
@@ -43,21 +43,21 @@ public record BoostedScorer(Ensemble trees) implements Scorer {
     }
 
     @Override
-    public Worker worker(FeatureExtractor extractor, PreparedText text) {
+    public Worker worker(Extractor extractor, PreparedText text) {
         return new BatchWorker(trees, extractor, text.page());
     }
 
     /** Scores all paragraphs of a text at the first request, because trees are faster in batches. */
     private static final class BatchWorker implements Worker {
         private final Ensemble trees;
-        private final FeatureExtractor extractor;
-        private final Page page;
+        private final Extractor extractor;
+        private final AnalyzedPage page;
         private final Ensemble.Scratch scratch;
         private final float[][] batch = new float[BitSlicedTrees.ROWS][];
         private double[] scores = {};
         private boolean isScored;
 
-        BatchWorker(Ensemble trees, FeatureExtractor extractor, Page page) {
+        BatchWorker(Ensemble trees, Extractor extractor, AnalyzedPage page) {
             this.trees = trees;
             this.extractor = extractor;
             this.page = page;

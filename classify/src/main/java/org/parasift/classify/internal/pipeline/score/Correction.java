@@ -4,8 +4,8 @@ import java.util.List;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.tree.TreeNodes;
 import org.parasift.classify.internal.math.weights.LinearWeights;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /**
  * Applies fine-tuning: the spam score becomes {@code scale * score + bias + weights · features}. Both spam scores of a
@@ -24,7 +24,7 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
 
     @Override
     public void adjust(ScoredParagraph paragraph) {
-        FeatureVector features = paragraph.features;
+        FeatureBuffer features = paragraph.features;
         if (dense) {
             paragraph.extractor.extract(paragraph.page, paragraph.index, features);
         } else {
@@ -43,8 +43,8 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
         if (output >= UnitScorer.TOPIC) {
             return;
         }
-        FeatureVector features = paragraph.features;
-        FeatureNames names = new FeatureNames();
+        FeatureBuffer features = paragraph.features;
+        KeyNames names = new KeyNames();
         paragraph.extractor.extract(paragraph.page, paragraph.index, names);
         reasons.add(new Reason("fine-tuning", 1, baseChange(paragraph.untuned)));
         for (int i = 0; i < features.size(); i++) {
@@ -56,7 +56,7 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
     }
 
     /** Returns what some features add to the score, without the scale and the bias. */
-    public double change(FeatureVector features) {
+    public double change(FeatureBuffer features) {
         features.find(weights.table());
         double sum = 0;
         for (int i = 0; i < features.size(); i++) {
@@ -76,7 +76,7 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
         return fixedPoint((scale - 1) * score + bias);
     }
 
-    private double contribution(FeatureVector features, int i) {
+    private double contribution(FeatureBuffer features, int i) {
         return fixedPoint((double) features.value(i) * weights.weight(features.row(i) - 1, 0));
     }
 

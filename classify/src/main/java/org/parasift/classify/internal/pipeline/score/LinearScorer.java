@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.weights.LinearWeights;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /** Scores paragraphs with a linear model over the features of a recipe. */
 public record LinearScorer(LinearWeights weights) implements Scorer {
@@ -18,11 +18,11 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
     }
 
     @Override
-    public Worker worker(FeatureExtractor extractor, PreparedText text) {
-        Page page = text.page();
+    public Worker worker(Extractor extractor, PreparedText text) {
+        AnalyzedPage page = text.page();
         boolean hasVectors = extractor.hasVectors();
         return new Worker() {
-            private final FeatureVector features = new FeatureVector();
+            private final FeatureBuffer features = new FeatureBuffer();
 
             @Override
             public void reset(@Nullable Layout layout) {
@@ -51,7 +51,7 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
 
             @Override
             public List<Reason> reasons(int paragraph, int output) {
-                FeatureNames names = new FeatureNames();
+                KeyNames names = new KeyNames();
                 extractor.extract(page, paragraph, names);
                 extractor.extract(page, paragraph, features);
                 return weights.reasons(features, names, output);

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.pipeline.score;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.network.Network;
 import org.parasift.classify.internal.parts.network.NetworkSwitches;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 
 /**
  * Scores the units of a text with a network. The model's recipe serves only fine-tuning.
@@ -20,7 +20,7 @@ public record NetworkScorer(Network network, NetworkSwitches switches) implement
     }
 
     @Override
-    public Worker worker(FeatureExtractor extractor, PreparedText text) {
+    public Worker worker(Extractor extractor, PreparedText text) {
         return new NetworkWorker(network, text);
     }
 }

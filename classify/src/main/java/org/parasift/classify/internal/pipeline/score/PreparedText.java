@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.text.lines.Layout;
 import org.parasift.classify.internal.text.lines.LineForm;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -14,7 +14,7 @@ import org.parasift.token.Tokenizer;
  */
 public final class PreparedText {
     private final Tokenizer tokenizer;
-    private final Page page = new Page();
+    private final AnalyzedPage page = new AnalyzedPage();
     private @Nullable Article source;
     private @Nullable Layout layout;
     private @Nullable UnitLayout units;
@@ -79,7 +79,7 @@ public final class PreparedText {
     }
 
     /** Returns the paragraphs and their analyses. */
-    public Page page() {
+    public AnalyzedPage page() {
         return page;
     }
 

@@ -1,15 +1,15 @@
 package org.parasift.classify.internal.pipeline.score;
 
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 
 /** The paragraph that a {@link ScoreAdjustment} works on, with scratch space. Reusable; owned by one thread. */
 public final class ScoredParagraph {
     public final PreparedText text;
-    final FeatureExtractor extractor;
-    public final Page page;
-    final FeatureVector features = new FeatureVector();
+    final Extractor extractor;
+    public final AnalyzedPage page;
+    final FeatureBuffer features = new FeatureBuffer();
 
     /** The paragraph's index in the text. */
     public int index;
@@ -23,7 +23,7 @@ public final class ScoredParagraph {
     /** The spam score before fine-tuning. */
     double untuned;
 
-    ScoredParagraph(PreparedText text, FeatureExtractor extractor, int outputs) {
+    ScoredParagraph(PreparedText text, Extractor extractor, int outputs) {
         this.text = text;
         this.extractor = extractor;
         this.page = text.page();

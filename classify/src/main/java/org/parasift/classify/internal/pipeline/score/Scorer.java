@@ -7,7 +7,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.internal.math.weights.Link;
 import org.parasift.classify.internal.parts.network.Output;
 import org.parasift.classify.internal.text.lines.Layout;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 
 /** The weights, trees or network of a text model, which compute the raw scores of paragraphs. Immutable and thread-safe. */
 public interface Scorer {
@@ -28,7 +28,7 @@ public interface Scorer {
     default void requireColumns(List<String> recipe) {}
 
     /** Creates the state of one thread, for the texts that are opened in {@code text}. */
-    Worker worker(FeatureExtractor extractor, PreparedText text);
+    Worker worker(Extractor extractor, PreparedText text);
 
     /** Scores the paragraphs of the open text. Owned by one thread. */
     interface Worker {

@@ -17,10 +17,10 @@ import org.parasift.classify.internal.parts.unrelated.SingleTextModel.Input;
 import org.parasift.classify.internal.parts.unrelated.SingleTextRow;
 import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
 import org.parasift.features.internal.network.SubwordVectors;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 
 /** Computes and explains the score that a {@link SingleTextModel} gives a text. Reusable; owned by one thread. */
 @SuppressWarnings("EnumOrdinal") // the order of the inputs is that of the model file
@@ -32,18 +32,18 @@ public final class SingleTextScorer implements UnitScorer {
     private static final double TYPICAL_LENGTH = 100;
 
     private final SingleTextModel model;
-    private final FeatureExtractor extractor;
+    private final Extractor extractor;
     private final OutputLayer outputLayer;
     private final ParagraphWords subwords;
-    private final Page page = new Page();
-    private final FeatureVector words = new FeatureVector();
+    private final AnalyzedPage page = new AnalyzedPage();
+    private final FeatureBuffer words = new FeatureBuffer();
     private final double[] inputs = new double[Input.values().length];
     private final double[] wordScore = new double[1];
     private double subwordScore;
     private double logOdds;
 
     public SingleTextScorer(
-            SingleTextModel model, FeatureExtractor extractor, SubwordVectors vectors, OutputLayer outputLayer) {
+            SingleTextModel model, Extractor extractor, SubwordVectors vectors, OutputLayer outputLayer) {
         this.model = model;
         this.extractor = extractor;
         this.outputLayer = outputLayer;
@@ -109,7 +109,7 @@ public final class SingleTextScorer implements UnitScorer {
 
     @Override
     public Explanation explain(Verdict verdict, int unit, int output) {
-        FeatureNames names = new FeatureNames();
+        KeyNames names = new KeyNames();
         extractor.extract(page, 0, names);
         Map<String, Double> terms = new LinkedHashMap<>();
         double rest = Regression.fixedPoint(wordScore[0]);

@@ -1,7 +1,7 @@
 package org.parasift.classify.internal.pipeline.score;
 
 import java.util.List;
-import org.parasift.features.internal.recipe.FeatureExtractor;
+import org.parasift.features.internal.recipe.Extractor;
 
 /**
  * The parts of a model that turn a paragraph into probabilities. Immutable and thread-safe; {@link TextModelScorer}
@@ -14,7 +14,7 @@ import org.parasift.features.internal.recipe.FeatureExtractor;
  * @param outputLayer converts the scores to probabilities
  */
 public record TextModel(
-        FeatureExtractor extractor,
+        Extractor extractor,
         Scorer scorer,
         List<ScoreAdjustment> adjustments,
         int ownOutputs,

@@ -17,7 +17,7 @@ import org.parasift.classify.internal.parts.unrelated.TuningFeatures;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedModel;
 import org.parasift.classify.internal.parts.unrelated.UnrelatedTuning;
 import org.parasift.classify.internal.parts.unrelated.WordPairs;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 
 /** Holds and explains the score that an {@link UnrelatedModel} gives one paragraph. Reusable; owned by one thread. */
 public final class UnrelatedScorer implements UnitScorer {
@@ -52,7 +52,7 @@ public final class UnrelatedScorer implements UnitScorer {
 
     /** What the scorers of one page share. */
     public record Reader(
-            UnrelatedModel model, Page page, ParagraphWords words, WordPairs pairs, OutputLayer outputLayer) {}
+            UnrelatedModel model, AnalyzedPage page, ParagraphWords words, WordPairs pairs, OutputLayer outputLayer) {}
 
     public UnrelatedScorer(Reader reader, Target target, Regression regression, Inputs inputs) {
         this.reader = reader;

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.BuiltInParts;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 
@@ -19,9 +19,9 @@ class EntryScorerTest {
         SampleScorer words = BuiltInParts.detector().englishWords();
         EntryScorer scorer = new EntryScorer(words);
         String text = Files.readString(Path.of("../seeds/000_e9ef81e98f718a95.txt")) + "\nDie Gespräche gehen weiter.";
-        Page article = new Page();
+        AnalyzedPage article = new AnalyzedPage();
         article.open(ParagraphSplitter.split("", text), Tokenizer.standard());
-        Page sample = new Page();
+        AnalyzedPage sample = new AnalyzedPage();
         Random random = new Random(1);
         double[] expected = new double[1];
         int compared = 0;
@@ -30,7 +30,7 @@ class EntryScorerTest {
             int to = Math.min(text.length(), from + random.nextInt(200));
             if (scorer.canScore(article, from, to)) {
                 sample.open(article.chars(), from, to, Tokenizer.standard());
-                words.score(sample, new FeatureVector(), expected);
+                words.score(sample, new FeatureBuffer(), expected);
                 assertThat(scorer.score(article.entries(), from, to))
                         .as("%d to %d", from, to)
                         .isEqualTo(expected[0]);

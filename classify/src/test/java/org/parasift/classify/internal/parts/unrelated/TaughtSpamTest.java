@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -43,7 +43,7 @@ class TaughtSpamTest {
 
     /** Returns the changes of some paragraphs that follow a headline. */
     private static double[] changes(TaughtSpam taught, List<String> paragraphs) {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(Article.of("", paragraphs), Tokenizer.standard());
         int[] story = IntStream.rangeClosed(0, paragraphs.size())
                 .map(place -> Math.max(0, place - 1))

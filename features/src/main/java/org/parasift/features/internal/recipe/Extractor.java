@@ -18,9 +18,9 @@ import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.features.internal.learned.TextScorer;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.text.LineCounts;
 import org.parasift.features.internal.text.WordTable;
@@ -29,9 +29,9 @@ import org.parasift.token.Tokenizer;
 
 /**
  * Extracts the features of paragraphs as a recipe specifies. Immutable and thread-safe, but each thread
- * needs its own {@link Page} and output buffers.
+ * needs its own {@link AnalyzedPage} and output buffers.
  */
-public final class FeatureExtractor {
+public final class Extractor {
     private final Tokenizer tokenizer;
     private final WeightedBags bags;
     private final DenseFamily[] columnFamilies;
@@ -47,8 +47,7 @@ public final class FeatureExtractor {
     private final @Nullable LineCounts seenLines;
     private final @Nullable TextScorer scorer;
 
-    FeatureExtractor(
-            Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting, Knowledge knowledge) {
+    Extractor(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting, Knowledge knowledge) {
         this.tokenizer = tailorings.isEmpty() ? Tokenizer.standard() : Tokenizer.with(tailorings);
         List<SparseFamily> bagFamilies = new ArrayList<>();
         List<DenseFamily> denseFamilies = new ArrayList<>();
@@ -94,7 +93,7 @@ public final class FeatureExtractor {
      * @param paragraph the index of the paragraph
      * @param into the vector to overwrite
      */
-    public void extract(Page page, int paragraph, FeatureVector into) {
+    public void extract(AnalyzedPage page, int paragraph, FeatureBuffer into) {
         bags(page, paragraph, into);
         if (columns.length > 0) {
             float[] numbers = into.columns(columns.length);
@@ -112,18 +111,18 @@ public final class FeatureExtractor {
      * @param paragraph the index of the paragraph
      * @param into the vector to overwrite
      */
-    public void bags(Page page, int paragraph, FeatureVector into) {
+    public void bags(AnalyzedPage page, int paragraph, FeatureBuffer into) {
         bags.extract(page, paragraph, into);
     }
 
     /**
-     * Collects the names of all features that {@link #extract(Page, int, FeatureVector)} can produce for a paragraph.
+     * Collects the names of all features that {@link #extract(AnalyzedPage, int, FeatureBuffer)} can produce for a paragraph.
      *
      * @param page the open article
      * @param paragraph the index of the paragraph
      * @param names the collection to add to
      */
-    public void extract(Page page, int paragraph, FeatureNames names) {
+    public void extract(AnalyzedPage page, int paragraph, KeyNames names) {
         List<String> words = new ArrayList<>();
         tokenizer.tokenize(page.paragraphText(paragraph)).forEach(token -> words.add(token.text()));
         bags.names(page, paragraph, words, names);
@@ -133,10 +132,10 @@ public final class FeatureExtractor {
     }
 
     /** Returns the names of all features that a paragraph with this text can have. They do not depend on its article. */
-    public FeatureNames names(String paragraph) {
-        Page page = new Page();
+    public KeyNames names(String paragraph) {
+        AnalyzedPage page = new AnalyzedPage();
         page.open(paragraph, tokenizer);
-        FeatureNames names = new FeatureNames();
+        KeyNames names = new KeyNames();
         extract(page, 0, names);
         return names;
     }
@@ -156,7 +155,7 @@ public final class FeatureExtractor {
      * @param paragraph the index of the paragraph
      * @param into receives one value for each of the {@link #columns()}
      */
-    public void fill(Page page, int paragraph, float[] into) {
+    public void fill(AnalyzedPage page, int paragraph, float[] into) {
         fillFamilies(page, paragraph, into);
         if (!terms.isEmpty()) {
             fillTerms(page, paragraph, into);
@@ -170,7 +169,7 @@ public final class FeatureExtractor {
      * @param paragraph the paragraph's index
      * @param into the row, with room for all {@link #columns}
      */
-    public void fillTextScores(Page page, int paragraph, float[] into) {
+    public void fillTextScores(AnalyzedPage page, int paragraph, float[] into) {
         attach(page);
         for (int i = 0; i < columnFamilies.length; i++) {
             if (columnFamilies[i] instanceof TextScoreColumns) {
@@ -179,9 +178,9 @@ public final class FeatureExtractor {
         }
     }
 
-    private void fillTerms(Page page, int paragraph, float[] into) {
+    private void fillTerms(AnalyzedPage page, int paragraph, float[] into) {
         Arrays.fill(into, columns.length, columns.length + terms.size(), 0);
-        FeatureVector present = new FeatureVector();
+        FeatureBuffer present = new FeatureBuffer();
         bags(page, paragraph, present);
         for (int i = 0; i < present.size(); i++) {
             Integer term = terms.get(present.key(i));
@@ -191,13 +190,13 @@ public final class FeatureExtractor {
         }
     }
 
-    private void attach(Page page) {
+    private void attach(AnalyzedPage page) {
         if (!page.isReadBy(this)) {
             page.readBy(this, lexicon, seenLines, scorer == null ? null : new ArticleScorer(page, bags, scorer));
         }
     }
 
-    private void fillFamilies(Page page, int paragraph, float[] into) {
+    private void fillFamilies(AnalyzedPage page, int paragraph, float[] into) {
         attach(page);
         for (int i = 0; i < columnFamilies.length; i++) {
             columnFamilies[i].fill(page, paragraph, into, firstColumn[i]);

@@ -16,7 +16,7 @@ import org.parasift.features.internal.family.ShapeColumns;
 import org.parasift.features.internal.family.VectorColumns;
 import org.parasift.features.internal.family.WordGrams;
 import org.parasift.features.internal.learned.Knowledge;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.features.internal.vectors.VectorTable;
@@ -40,7 +40,7 @@ import org.parasift.token.Tailoring;
  * @param families the feature families: at least one, and no kind twice
  * @param weighting the weighting of sparse features; dense features are not weighted
  */
-public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting) {
+public record Recipe(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting) {
     /** The suffix of a recipe name that adds pretrained vectors. */
     public static final String WITH_VECTORS = "+vectors";
 
@@ -54,7 +54,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      * @param families the feature families
      * @param weighting the weighting of sparse features
      */
-    public FeatureRecipe {
+    public Recipe {
         EnumSet<Tailoring> sorted = EnumSet.noneOf(Tailoring.class);
         sorted.addAll(tailorings);
         tailorings = Collections.unmodifiableSet(sorted);
@@ -74,8 +74,8 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      *
      * @return the recipe
      */
-    public static FeatureRecipe articles() {
-        return new FeatureRecipe(
+    public static Recipe articles() {
+        return new Recipe(
                 EnumSet.of(Tailoring.ACCENT_APOSTROPHE),
                 List.of(
                         new WordGrams(Orders.of(1, 2)),
@@ -88,16 +88,15 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
     }
 
     /** {@return the default recipe for standalone texts: word unigrams and bigrams} */
-    public static FeatureRecipe texts() {
-        return new FeatureRecipe(
-                EnumSet.noneOf(Tailoring.class), List.of(new WordGrams(Orders.of(1, 2))), Weighting.BINARY);
+    public static Recipe texts() {
+        return new Recipe(EnumSet.noneOf(Tailoring.class), List.of(new WordGrams(Orders.of(1, 2))), Weighting.BINARY);
     }
 
     /**
      * Looks up a name of the option {@code --recipe}: {@code articles}, {@code texts} or {@code words}, optionally followed by
      * {@value #WITH_VECTORS}. Unlike {@link #texts()}, the last two are weighted by tf-idf.
      */
-    public static Optional<FeatureRecipe> named(String name) {
+    public static Optional<Recipe> named(String name) {
         if (name.endsWith(WITH_VECTORS)) {
             return named(name.substring(0, name.length() - WITH_VECTORS.length()))
                     .map(recipe -> recipe.withVectors(VectorTable.builtIn(), true));
@@ -106,8 +105,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
             case "articles" -> Optional.of(articles());
             // Tf-idf raises the held-out accuracy on AG News from 0.88 to 0.91.
             case "texts" -> Optional.of(texts().with(Weighting.TFIDF));
-            case "words" ->
-                Optional.of(new FeatureRecipe(Set.of(), List.of(new WordGrams(Orders.of(1))), Weighting.TFIDF));
+            case "words" -> Optional.of(new Recipe(Set.of(), List.of(new WordGrams(Orders.of(1))), Weighting.TFIDF));
             default -> Optional.empty();
         };
     }
@@ -117,7 +115,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      *
      * @throws IllegalArgumentException if the text is malformed; the message names the line and what was expected
      */
-    public static FeatureRecipe parse(String text) {
+    public static Recipe parse(String text) {
         return named(text.strip()).orElseGet(() -> of(new RecipeParser(text, List.of()).parse()));
     }
 
@@ -127,12 +125,12 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      * @param tables the custom vector tables that it may name
      * @throws IllegalArgumentException if the text is malformed or names another table
      */
-    public static FeatureRecipe parse(String text, List<VectorTable> tables) {
+    public static Recipe parse(String text, List<VectorTable> tables) {
         return of(new RecipeParser(text, tables).parseComplete());
     }
 
-    private static FeatureRecipe of(RecipeParser.Parts parts) {
-        return new FeatureRecipe(parts.tailorings(), parts.families(), parts.weighting());
+    private static Recipe of(RecipeParser.Parts parts) {
+        return new Recipe(parts.tailorings(), parts.families(), parts.weighting());
     }
 
     /** {@return the table of the {@code VectorColumns} family, if the recipe has one} */
@@ -155,7 +153,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      *
      * @param signed false for a trainer that requires non-negative features
      */
-    public FeatureRecipe withVectors(VectorTable table, boolean signed) {
+    public Recipe withVectors(VectorTable table, boolean signed) {
         List<FeatureFamily> all = new ArrayList<>();
         VectorColumns vectors = new VectorColumns(table, VECTOR_SCALE, signed);
         for (FeatureFamily family : families) {
@@ -166,7 +164,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
             }
         }
         all.add(vectors);
-        return new FeatureRecipe(tailorings, all, weighting);
+        return new Recipe(tailorings, all, weighting);
     }
 
     /**
@@ -174,8 +172,8 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      *
      * @param other the new weighting
      */
-    public FeatureRecipe with(Weighting other) {
-        return new FeatureRecipe(tailorings, families, other);
+    public Recipe with(Weighting other) {
+        return new Recipe(tailorings, families, other);
     }
 
     /**
@@ -184,12 +182,12 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      *
      * @return a recipe with the same tokenizer
      */
-    public FeatureRecipe ofWholeArticles() {
-        return new FeatureRecipe(tailorings, List.of(new WordGrams(Orders.of(1))), Weighting.SUBLINEAR_L2);
+    public Recipe ofWholeArticles() {
+        return new Recipe(tailorings, List.of(new WordGrams(Orders.of(1))), Weighting.SUBLINEAR_L2);
     }
 
     /** {@return an extractor without learned data, which suffices for names and counts; it applies no IDF} */
-    public FeatureExtractor compile() {
+    public Extractor compile() {
         return compile(Knowledge.NONE);
     }
 
@@ -198,7 +196,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      *
      * @param idf the inverse document frequencies
      */
-    public FeatureExtractor compile(Idf idf) {
+    public Extractor compile(IdfTable idf) {
         return compile(Knowledge.NONE.with(idf));
     }
 
@@ -208,8 +206,8 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      * @param knowledge the data that the families require
      * @throws IllegalArgumentException if required data is missing
      */
-    public FeatureExtractor compile(Knowledge knowledge) {
-        return new FeatureExtractor(tailorings, families, weighting, knowledge);
+    public Extractor compile(Knowledge knowledge) {
+        return new Extractor(tailorings, families, weighting, knowledge);
     }
 
     @Override

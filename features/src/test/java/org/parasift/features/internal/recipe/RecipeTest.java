@@ -17,17 +17,17 @@ import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
 import org.parasift.token.Tailoring;
 
-class FeatureRecipeTest {
-    static Stream<FeatureRecipe> recipes() {
+class RecipeTest {
+    static Stream<Recipe> recipes() {
         return Stream.of(
-                FeatureRecipe.articles(),
-                FeatureRecipe.texts(),
-                FeatureRecipe.parse(
+                Recipe.articles(),
+                Recipe.texts(),
+                Recipe.parse(
                         "recipe 1\ntokens\nposition blocks=no\ntext-scores names=T3,T5 around=T5\nweighting tf=count idf=no norm=l2"),
-                FeatureRecipe.parse(
+                Recipe.parse(
                         "recipe 1\ntokens\nwords orders=1,2 edges=yes\ntext-scores names=T4 article=T4\nweighting tf=count idf=no norm=l2"),
-                FeatureRecipe.texts().with(Weighting.TFIDF),
-                new FeatureRecipe(
+                Recipe.texts().with(Weighting.TFIDF),
+                new Recipe(
                         EnumSet.allOf(Tailoring.class),
                         List.of(
                                 new CharGrams(Orders.of(3, 4, 8)),
@@ -38,15 +38,15 @@ class FeatureRecipeTest {
 
     @ParameterizedTest
     @MethodSource("recipes")
-    void parseAndPrintAreInverse(FeatureRecipe recipe) {
-        assertThat(FeatureRecipe.parse(recipe.toString())).isEqualTo(recipe);
-        assertThat(FeatureRecipe.parse(recipe.toString(), List.of())).isEqualTo(recipe);
-        assertThat(FeatureRecipe.parse(recipe.toString())).hasToString(recipe.toString());
+    void parseAndPrintAreInverse(Recipe recipe) {
+        assertThat(Recipe.parse(recipe.toString())).isEqualTo(recipe);
+        assertThat(Recipe.parse(recipe.toString(), List.of())).isEqualTo(recipe);
+        assertThat(Recipe.parse(recipe.toString())).hasToString(recipe.toString());
     }
 
     @Test
     void theTextIsReadable() {
-        assertThat(FeatureRecipe.articles()).hasToString("""
+        assertThat(Recipe.articles()).hasToString("""
                 recipe 1
                 tokens accent-apostrophe
                 words orders=1,2
@@ -83,7 +83,7 @@ class FeatureRecipeTest {
             """)
     void errorsInStoredRecipesNameTheLineAndWhatWasExpected(String text, String message) {
         String recipe = text.replace("⋯", END).replace('␊', '\n');
-        assertThatThrownBy(() -> FeatureRecipe.parse(recipe, List.of()))
+        assertThatThrownBy(() -> Recipe.parse(recipe, List.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }

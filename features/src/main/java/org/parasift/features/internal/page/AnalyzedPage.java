@@ -29,7 +29,7 @@ import org.parasift.token.Tokenizer;
  *
  * <p>Reusable and not thread-safe. A reused page stops allocating.
  */
-public final class Page {
+public final class AnalyzedPage {
     /*
      * Analyses run through the one call in require(), which has too many targets for the JIT compiler to inline. With direct
      * calls, it compiles each analysis again into every feature family that may trigger it.
@@ -79,7 +79,7 @@ public final class Page {
     private @Nullable ArticleScores scores;
 
     /** Creates an empty page. */
-    public Page() {}
+    public AnalyzedPage() {}
 
     /**
      * Opens an article.

@@ -10,7 +10,7 @@ import org.parasift.features.internal.hash.KeyTable;
  * A sparse vector of feature keys and values, in order of first occurrence. Reusable and not thread-safe. Its buffers
  * grow as needed and never shrink, so a reused vector stops allocating.
  */
-public final class FeatureVector {
+public final class FeatureBuffer {
     private int size;
     private long[] keys;
     private float[] values;
@@ -31,20 +31,20 @@ public final class FeatureVector {
     private float[] columns = new float[0];
 
     /** Creates an empty vector. */
-    public FeatureVector() {
+    public FeatureBuffer() {
         this(512);
     }
 
     /** The capacity must be a power of two. */
-    private FeatureVector(int capacity) {
+    private FeatureBuffer(int capacity) {
         keys = new long[capacity];
         values = new float[capacity];
         slots = new int[2 * capacity];
     }
 
     /** Returns a copy without the features whose value is 0, in buffers that are no larger than it needs. */
-    public FeatureVector withoutZeros() {
-        FeatureVector copy = new FeatureVector(2 * Integer.highestOneBit(size | 1));
+    public FeatureBuffer withoutZeros() {
+        FeatureBuffer copy = new FeatureBuffer(2 * Integer.highestOneBit(size | 1));
         for (int i = 0; i < size; i++) {
             if (values[i] != 0) {
                 copy.add(keys[i], values[i]);
@@ -169,7 +169,7 @@ public final class FeatureVector {
     }
 
     /** Converts the counts to weights in place. */
-    public void weigh(Weighting weighting, @Nullable Idf idf) {
+    public void weigh(Weighting weighting, @Nullable IdfTable idf) {
         double squares = 0;
         if (idf != null) {
             find(idf.table());

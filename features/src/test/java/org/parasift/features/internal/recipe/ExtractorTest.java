@@ -33,11 +33,11 @@ import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
 import org.parasift.features.internal.learned.LineMemory;
 import org.parasift.features.internal.learned.TextScorer;
-import org.parasift.features.internal.page.Page;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.FeatureCollisionException;
-import org.parasift.features.internal.sparse.FeatureNames;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
+import org.parasift.features.internal.sparse.IdfTable;
+import org.parasift.features.internal.sparse.KeyNames;
 import org.parasift.features.internal.sparse.NGrams;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.Weighting;
@@ -45,7 +45,7 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 
-class FeatureExtractorTest {
+class ExtractorTest {
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", textBlock = """
             words orders=1    => Read more, READ        => word:more word:read*2
@@ -58,8 +58,7 @@ class FeatureExtractorTest {
             chars orders=1,2  => Ö                      => chars:< chars:<ö chars:> chars:ö chars:ö>
             """)
     void bagsCountRuns(String line, String text, String expected) {
-        FeatureRecipe recipe =
-                FeatureRecipe.parse("recipe 1\ntokens\n" + line + "\nweighting tf=count idf=no norm=none");
+        Recipe recipe = Recipe.parse("recipe 1\ntokens\n" + line + "\nweighting tf=count idf=no norm=none");
         Set<String> wanted = new TreeSet<>();
         String separator = expected != null && expected.contains("|") ? " \\| " : " ";
         if (expected != null) {
@@ -98,7 +97,7 @@ class FeatureExtractorTest {
             Iran fires missiles at Israel today, generals told reporters.|Harry likes Meghan  => cohesion:share<0.10 cohesion:names<2
             """)
     void columnsBecomeReadableFlags(String text, String expected) {
-        FeatureRecipe recipe = new FeatureRecipe(
+        Recipe recipe = new Recipe(
                 EnumSet.noneOf(org.parasift.token.Tailoring.class),
                 List.of(
                         new ShapeColumns(),
@@ -122,7 +121,7 @@ class FeatureExtractorTest {
     @Test
     @Tag("slow")
     void everyFeatureHasAName() {
-        FeatureRecipe recipe = everything(Weighting.BINARY);
+        Recipe recipe = everything(Weighting.BINARY);
         Random random = new Random(7);
         for (int n = 0; n < 20; n++) {
             Article article = ParagraphSplitter.split("a", randomText(random, 400));
@@ -135,14 +134,14 @@ class FeatureExtractorTest {
     /** Uses distinct words and fresh buffers, so that every table is as full as it can get. */
     @Test
     void articlesOfAnyLengthAreExtracted() {
-        FeatureExtractor extractor = FeatureRecipe.articles().compile();
+        Extractor extractor = Recipe.articles().compile();
         for (int words = 1; words < 3000; words = words * 5 / 4 + 1) {
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < words; i++) {
                 text.append("w").append(Integer.toString(i, 36)).append(i % 40 == 39 ? ".\n" : " ");
             }
-            Page article = open(ParagraphSplitter.split("a", text.toString()), extractor);
-            FeatureVector vector = new FeatureVector();
+            AnalyzedPage article = open(ParagraphSplitter.split("a", text.toString()), extractor);
+            FeatureBuffer vector = new FeatureBuffer();
             for (int p = 0; p < article.paragraphs(); p++) {
                 extractor.extract(article, p, vector);
                 assertThat(vector.size()).as("%s words, paragraph %s", words, p).isPositive();
@@ -152,15 +151,15 @@ class FeatureExtractorTest {
 
     @Test
     void reusedBuffersEqualFreshOnes() {
-        FeatureExtractor extractor = everything(Weighting.TFIDF).compile(knowledge());
+        Extractor extractor = everything(Weighting.TFIDF).compile(knowledge());
         Random random = new Random(8);
-        FeatureVector reused = new FeatureVector();
-        Page page = new Page();
+        FeatureBuffer reused = new FeatureBuffer();
+        AnalyzedPage page = new AnalyzedPage();
         for (int n = 0; n < 60; n++) {
             Article article = ParagraphSplitter.split("a", randomText(random, 1 + random.nextInt(n == 9 ? 3000 : 300)));
             page.open(article, extractor.tokenizer());
             for (int p = 0; p < article.paragraphs().size(); p++) {
-                FeatureVector fresh = new FeatureVector();
+                FeatureBuffer fresh = new FeatureBuffer();
                 extractor.extract(open(article, extractor), p, fresh);
                 extractor.extract(page, p, reused);
                 assertThat(text(reused)).isEqualTo(text(fresh));
@@ -180,11 +179,11 @@ class FeatureExtractorTest {
 
     @Test
     void idfWeighsByDocumentFrequency() {
-        FeatureRecipe recipe = FeatureRecipe.texts().with(new Weighting(Weighting.Tf.BINARY, true, false));
-        FeatureVector vector = new FeatureVector();
-        Page article = open(Article.of("a", List.of("b c")), recipe.compile());
+        Recipe recipe = Recipe.texts().with(new Weighting(Weighting.Tf.BINARY, true, false));
+        FeatureBuffer vector = new FeatureBuffer();
+        AnalyzedPage article = open(Article.of("a", List.of("b c")), recipe.compile());
         recipe.compile().extract(article, 0, vector);
-        Idf idf = Idf.learned(new long[] {vector.key(0), vector.key(2)}, new int[] {1, 9}, 9);
+        IdfTable idf = IdfTable.learned(new long[] {vector.key(0), vector.key(2)}, new int[] {1, 9}, 9);
         recipe.compile(idf).extract(article, 0, vector);
         assertThat(vector.value(0)).isEqualTo((float) (Math.log(10 / 2.0) + 1));
         assertThat(vector.value(1)).isZero();
@@ -193,7 +192,7 @@ class FeatureExtractorTest {
 
     @Test
     void aCollisionNamesBoth() {
-        FeatureNames names = new FeatureNames();
+        KeyNames names = new KeyNames();
         names.put(1, "word:a");
         names.put(1, "word:a");
         assertThatThrownBy(() -> names.put(1, "word:b"))
@@ -208,10 +207,9 @@ class FeatureExtractorTest {
         for (int i = 0; i < 4000; i++) {
             text.append('w').append(i % 2000).append(' ');
         }
-        FeatureExtractor words = FeatureRecipe.parse(
-                        "recipe 1\ntokens\nwords orders=1\nweighting tf=count idf=no norm=none")
+        Extractor words = Recipe.parse("recipe 1\ntokens\nwords orders=1\nweighting tf=count idf=no norm=none")
                 .compile();
-        FeatureVector vector = new FeatureVector();
+        FeatureBuffer vector = new FeatureBuffer();
         words.extract(open(Article.of("a", List.of(text.toString())), words), 0, vector);
         assertThat(vector.size()).isEqualTo(2000);
         for (int i = 0; i < 2000; i++) {
@@ -284,9 +282,9 @@ class FeatureExtractorTest {
     @Tag("slow")
     void aPageOfManyEqualLinesIsNotQuadratic() {
         Article article = ParagraphSplitter.split("a", "the same line again\n".repeat(500_000));
-        FeatureExtractor extractor = FeatureRecipe.articles().compile();
-        Page page = new Page();
-        FeatureVector vector = new FeatureVector();
+        Extractor extractor = Recipe.articles().compile();
+        AnalyzedPage page = new AnalyzedPage();
+        FeatureBuffer vector = new FeatureBuffer();
         page.open(article, extractor.tokenizer());
         for (int p = 0; p < page.paragraphs(); p++) {
             extractor.extract(page, p, vector);
@@ -297,10 +295,10 @@ class FeatureExtractorTest {
     @Test
     @Tag("slow")
     void aPageInUseStopsAllocating() throws ReflectiveOperationException {
-        FeatureExtractor extractor = everything(Weighting.TFIDF).compile(knowledge());
+        Extractor extractor = everything(Weighting.TFIDF).compile(knowledge());
         Article article = ParagraphSplitter.split("a", randomText(new Random(9), 2000));
-        Page page = new Page();
-        FeatureVector vector = new FeatureVector();
+        AnalyzedPage page = new AnalyzedPage();
+        FeatureBuffer vector = new FeatureBuffer();
         long bytes = Allocation.bytesPerRun(() -> {
             page.open(article, extractor.tokenizer());
             for (int p = 0; p < page.paragraphs(); p++) {
@@ -310,14 +308,14 @@ class FeatureExtractorTest {
         assertThat(bytes).as("bytes for an article of 2000 words").isLessThan(64);
     }
 
-    private static Page open(Article article, FeatureExtractor extractor) {
-        Page page = new Page();
+    private static AnalyzedPage open(Article article, Extractor extractor) {
+        AnalyzedPage page = new AnalyzedPage();
         page.open(article, extractor.tokenizer());
         return page;
     }
 
-    private static FeatureRecipe everything(Weighting weighting) {
-        return new FeatureRecipe(
+    private static Recipe everything(Weighting weighting) {
+        return new Recipe(
                 EnumSet.allOf(org.parasift.token.Tailoring.class),
                 List.of(
                         new WordGrams(Orders.of(1, 2, 3), true),
@@ -339,7 +337,7 @@ class FeatureExtractorTest {
     private static Knowledge knowledge() {
         long[] words = {Tokenizer.hash("troops"), Tokenizer.hash("iraq"), Tokenizer.hash("ünal")};
         float[][] vectors = {{1, 0.5f, 0}, {0.75f, 0.5f, -0.25f}, {-1, 0, 1}};
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open("Troops", Tokenizer.standard());
         TextScorer scorer = new TextScorer() {
             @Override
@@ -348,7 +346,7 @@ class FeatureExtractorTest {
             }
 
             @Override
-            public void score(FeatureVector bag, double[] into) {
+            public void score(FeatureBuffer bag, double[] into) {
                 Arrays.fill(into, 0);
                 for (int i = 0; i < bag.size(); i++) {
                     into[(int) (bag.key(i) & 1)] += bag.value(i);
@@ -361,12 +359,12 @@ class FeatureExtractorTest {
                 .with(scorer);
     }
 
-    private static Set<String> features(FeatureRecipe recipe, Article article, int paragraph) {
+    private static Set<String> features(Recipe recipe, Article article, int paragraph) {
         boolean learned = recipe.families().contains(new MemoryColumns());
-        FeatureExtractor extractor = learned ? recipe.compile(knowledge()) : recipe.compile();
-        Page page = open(article, extractor);
-        FeatureNames names = new FeatureNames();
-        FeatureVector vector = new FeatureVector();
+        Extractor extractor = learned ? recipe.compile(knowledge()) : recipe.compile();
+        AnalyzedPage page = open(article, extractor);
+        KeyNames names = new KeyNames();
+        FeatureBuffer vector = new FeatureBuffer();
         extractor.extract(page, paragraph, names);
         extractor.extract(page, paragraph, vector);
         Set<String> found = new TreeSet<>();
@@ -378,9 +376,9 @@ class FeatureExtractorTest {
     }
 
     private static List<Float> values(String weighting, Article article) {
-        FeatureRecipe recipe = FeatureRecipe.parse("recipe 1\ntokens\nwords orders=1\nweighting " + weighting);
-        FeatureExtractor extractor = recipe.compile();
-        FeatureVector vector = new FeatureVector();
+        Recipe recipe = Recipe.parse("recipe 1\ntokens\nwords orders=1\nweighting " + weighting);
+        Extractor extractor = recipe.compile();
+        FeatureBuffer vector = new FeatureBuffer();
         extractor.extract(open(article, extractor), 0, vector);
         List<Float> values = new ArrayList<>();
         for (int i = 0; i < vector.size(); i++) {
@@ -389,7 +387,7 @@ class FeatureExtractorTest {
         return values;
     }
 
-    private static String text(FeatureVector vector) {
+    private static String text(FeatureBuffer vector) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < vector.size(); i++) {
             text.append(vector.key(i)).append('=').append(vector.value(i)).append(' ');

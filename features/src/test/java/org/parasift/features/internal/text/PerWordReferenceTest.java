@@ -1,4 +1,4 @@
-package org.parasift.features;
+package org.parasift.features.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,14 +20,12 @@ import org.parasift.features.internal.hash.KeyIndex;
 import org.parasift.features.internal.hash.KeyTable;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
-import org.parasift.features.internal.sparse.FeatureVector;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
+import org.parasift.features.internal.sparse.FeatureBuffer;
 import org.parasift.features.internal.sparse.Orders;
 import org.parasift.features.internal.sparse.WordGramCounter;
-import org.parasift.features.internal.text.ContentWords;
-import org.parasift.features.internal.text.Stemmer;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tailoring;
@@ -78,7 +76,7 @@ class PerWordReferenceTest {
     @ValueSource(ints = {1, 2, 3, 8, 40, 3000})
     void contentWordsAreThoseOfEachToken(int words) {
         Random random = new Random(words);
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (int n = 0; n < 40; n++) {
             page.open(article(random, words, n % 4 == 0 ? 1_000 : 12), TOKENIZER);
             Map<Long, Integer> number = new HashMap<>();
@@ -86,7 +84,7 @@ class PerWordReferenceTest {
                 List<Long> keys = keys(page, p);
                 keys.forEach(key -> number.putIfAbsent(key, number.size()));
             }
-            FeatureExtractor extractor = recipe("cohesion", Knowledge.NONE.with(numbered(number)));
+            Extractor extractor = recipe("cohesion", Knowledge.NONE.with(numbered(number)));
             if (page.paragraphs() > 0) {
                 extractor.fill(page, 0, new float[extractor.columns().size()]);
             }
@@ -108,9 +106,9 @@ class PerWordReferenceTest {
     @ValueSource(ints = {1, 2, 3, 8, 40, 3000})
     void countedByPageEqualsCountedByParagraph(int words) {
         Random random = new Random(words);
-        Page page = new Page();
-        FeatureVector fast = new FeatureVector();
-        FeatureVector slow = new FeatureVector();
+        AnalyzedPage page = new AnalyzedPage();
+        FeatureBuffer fast = new FeatureBuffer();
+        FeatureBuffer slow = new FeatureBuffer();
         for (int n = 0; n < 40; n++) {
             page.open(article(random, words), TOKENIZER);
             WordGrams family = new WordGrams(new Orders(1 + random.nextInt(3)), random.nextBoolean());
@@ -131,11 +129,11 @@ class PerWordReferenceTest {
 
     @Test
     void veryLongParagraphsAreNotCountedByPage() {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         page.open(ParagraphSplitter.split("long", "a b ".repeat(256) + "\n" + "a b ".repeat(257)), TOKENIZER);
         WordGramCounter counter = new WordGramCounter(Orders.of(1, 2), false, new KeyIndex(new long[] {1}));
         counter.read(page.vocabulary());
-        FeatureVector found = new FeatureVector();
+        FeatureBuffer found = new FeatureBuffer();
         assertThat(counter.count(page.text(), page.vocabulary(), 0, found)).isTrue();
         assertThat(found.size()).isEqualTo(4);
         assertThat(counter.count(page.text(), page.vocabulary(), 1, found)).isFalse();
@@ -145,7 +143,7 @@ class PerWordReferenceTest {
     @ValueSource(ints = {1, 2, 3, 8, 40, 3000})
     void trigramsThatAreSureToBeUniqueAreNotMissed(int words) {
         Random random = new Random(words);
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (int n = 0; n < 40; n++) {
             page.open(article(random, words, n % 4 == 0 ? 1_000 : 12), TOKENIZER);
             Map<Long, Set<Integer>> where = new LinkedHashMap<>();
@@ -167,13 +165,13 @@ class PerWordReferenceTest {
         }
     }
 
-    private static long run(Page page, int i) {
+    private static long run(AnalyzedPage page, int i) {
         long two = FeatureKeys.mix(
                 page.text().tokens().hash(i), page.text().tokens().hash(i + 1));
         return FeatureKeys.mix(two, page.text().tokens().hash(i + 2));
     }
 
-    private static List<Long> keys(Page page, int p) {
+    private static List<Long> keys(AnalyzedPage page, int p) {
         Set<Long> seen = new HashSet<>();
         List<Long> keys = new ArrayList<>();
         for (int i = page.text().firstToken(p); i < page.text().endToken(p); i++) {
@@ -195,16 +193,15 @@ class PerWordReferenceTest {
         return Lexicon.of(0, -1, keys, idf, new float[keys.length], new byte[0]);
     }
 
-    private static FeatureExtractor recipe(String family, Knowledge knowledge) {
-        return FeatureRecipe.parse(
-                        "recipe 1\ntokens accent-apostrophe\n" + family + "\nweighting tf=count idf=no norm=none")
+    private static Extractor recipe(String family, Knowledge knowledge) {
+        return Recipe.parse("recipe 1\ntokens accent-apostrophe\n" + family + "\nweighting tf=count idf=no norm=none")
                 .compile(knowledge);
     }
 
     /** Creates a table with half of the features. */
-    private static KeyTable table(Page page, WordGrams family, Random random) {
+    private static KeyTable table(AnalyzedPage page, WordGrams family, Random random) {
         Set<Long> keys = new HashSet<>();
-        FeatureVector vector = new FeatureVector();
+        FeatureBuffer vector = new FeatureBuffer();
         for (int p = 0; p < page.paragraphs(); p++) {
             vector.clear();
             family.count(page, p, vector);
@@ -217,7 +214,7 @@ class PerWordReferenceTest {
         return KeyTable.of(keys.stream().mapToLong(Long::longValue).toArray());
     }
 
-    private static List<String> features(FeatureVector vector) {
+    private static List<String> features(FeatureBuffer vector) {
         List<String> features = new ArrayList<>();
         for (int i = 0; i < vector.size(); i++) {
             features.add(vector.key(i) + " " + vector.value(i) + " " + vector.row(i));

@@ -5,11 +5,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Maps feature keys to readable names, for training, reports and explanations. Not thread-safe. */
-public final class FeatureNames {
+public final class KeyNames {
     private final Map<Long, String> names = new HashMap<>();
 
     /** Creates an empty mapping. */
-    public FeatureNames() {}
+    public KeyNames() {}
 
     /**
      * Looks up a name.

@@ -1,4 +1,4 @@
-package org.parasift.features;
+package org.parasift.features.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,11 +10,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.features.internal.family.CohesionColumns;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.learned.Lexicon;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.recipe.FeatureExtractor;
-import org.parasift.features.internal.recipe.FeatureRecipe;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.recipe.Extractor;
+import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.sparse.Weighting;
-import org.parasift.features.internal.text.Stemmer;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
@@ -39,9 +38,9 @@ class NameIntroductionsTest {
                 "The troops left the country in the early morning hours. | Atallah said so | 0 | 0 | 0",
             })
     void detectsNamesWithoutIntroduction(String first, String second, float alone, float count, float speaks) {
-        FeatureExtractor extractor =
-                new FeatureRecipe(Set.of(), List.of(new CohesionColumns()), Weighting.BINARY).compile(knowledge());
-        Page page = new Page();
+        Extractor extractor =
+                new Recipe(Set.of(), List.of(new CohesionColumns()), Weighting.BINARY).compile(knowledge());
+        AnalyzedPage page = new AnalyzedPage();
         page.open(Article.of("a", List.of(first, second)), extractor.tokenizer());
         float[] row = new float[extractor.columns().size()];
         extractor.fill(page, 1, row);
@@ -51,7 +50,7 @@ class NameIntroductionsTest {
     private static Knowledge knowledge() {
         long[] keys = new long[WORDS.length];
         for (int i = 0; i < keys.length; i++) {
-            Page page = new Page();
+            AnalyzedPage page = new AnalyzedPage();
             page.open(WORDS[i], Tokenizer.standard());
             keys[i] = Stemmer.key(page.text().chars(), page.text().tokens(), 0);
         }

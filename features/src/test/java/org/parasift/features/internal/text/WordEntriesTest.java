@@ -1,4 +1,4 @@
-package org.parasift.features;
+package org.parasift.features.internal.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,10 +13,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.parasift.features.internal.hash.KeyTable;
-import org.parasift.features.internal.page.Page;
-import org.parasift.features.internal.sparse.FeatureVector;
-import org.parasift.features.internal.sparse.Idf;
-import org.parasift.features.internal.text.ArticleText;
+import org.parasift.features.internal.page.AnalyzedPage;
+import org.parasift.features.internal.sparse.FeatureBuffer;
+import org.parasift.features.internal.sparse.IdfTable;
 import org.parasift.features.internal.text.WordEntries.Field;
 import org.parasift.features.internal.topic.ArticleWords;
 import org.parasift.features.internal.vectors.Subwords;
@@ -51,7 +50,7 @@ class WordEntriesTest {
                 KeyTable.of(Stream.of(entries).mapToLong(Subwords::key).toArray()), true);
     }
 
-    private static Page open(Page page, String text) {
+    private static AnalyzedPage open(AnalyzedPage page, String text) {
         page.open(ParagraphSplitter.split("", text), Tokenizer.standard());
         return page;
     }
@@ -68,7 +67,7 @@ class WordEntriesTest {
                         .collect(Collectors.joining());
     }
 
-    private static Map<Long, Float> values(FeatureVector vector) {
+    private static Map<Long, Float> values(FeatureBuffer vector) {
         Map<Long, Float> values = new LinkedHashMap<>();
         IntStream.range(0, vector.size()).forEach(i -> values.put(vector.key(i), vector.value(i)));
         return values;
@@ -76,17 +75,19 @@ class WordEntriesTest {
 
     @Test
     void aReusedPageGivesTheSameTopicWordsAsANewOne() {
-        Page reused = new Page();
+        AnalyzedPage reused = new AnalyzedPage();
         ArticleWords words = new ArticleWords();
-        List<Idf> idfs = Stream.of("border Iraq", "EU Iraqʼs border")
-                .map(text -> values(words.count(open(new Page(), text), "")).keySet())
+        List<IdfTable> idfs = Stream.of("border Iraq", "EU Iraqʼs border")
+                .map(text ->
+                        values(words.count(open(new AnalyzedPage(), text), "")).keySet())
                 .map(keys -> keys.stream().mapToLong(Long::longValue).toArray())
-                .map(keys ->
-                        Idf.learned(keys, IntStream.rangeClosed(1, keys.length).toArray(), 9))
+                .map(keys -> IdfTable.learned(
+                        keys, IntStream.rangeClosed(1, keys.length).toArray(), 9))
                 .toList();
         for (int seed = 0; seed < 50; seed++) {
-            Idf idf = idfs.get(seed / 3 % 2);
-            Map<Long, Float> expected = values(new ArticleWords().weigh(open(new Page(), text(seed)), "Borders", idf));
+            IdfTable idf = idfs.get(seed / 3 % 2);
+            Map<Long, Float> expected =
+                    values(new ArticleWords().weigh(open(new AnalyzedPage(), text(seed)), "Borders", idf));
             assertThat(values(words.weigh(open(reused, text(seed)), "Borders", idf)))
                     .as("seed %d", seed)
                     .isNotEmpty()
@@ -98,7 +99,7 @@ class WordEntriesTest {
     void theTextOfAPageNeedsNoFurtherNormalization() {
         String parts = "aeяก \u0301\u0323\u00ad\u200b\u200c\u200d\u200e\u034f\u1100\u1161";
         for (int seed = 0; seed < 3_000; seed++) {
-            Page page = new Page();
+            AnalyzedPage page = new AnalyzedPage();
             page.open(
                     new Random(seed)
                             .ints(8, 0, parts.length())
@@ -116,7 +117,7 @@ class WordEntriesTest {
     @Tag("slow")
     @Tag("ci")
     void rememberedSubwordsAreThoseOfASearch() {
-        Page page = new Page();
+        AnalyzedPage page = new AnalyzedPage();
         for (int seed = 0; seed < 50; seed++) {
             Subwords vocabulary = VOCABULARIES.get(seed / 3 % 2);
             ArticleText text = open(page, text(seed)).text();

@@ -3,17 +3,17 @@ package org.parasift.features.internal.sparse;
 import org.parasift.features.internal.hash.KeyTable;
 
 /** Inverse document frequencies of sparse features. Unknown features have weight 0. Immutable and thread-safe. */
-public final class Idf {
+public final class IdfTable {
     private final long[] keys;
     private final float[] weights;
     private final KeyTable table;
     private final Steps steps;
 
-    private Idf(long[] keys, float[] weights, Steps steps) {
+    private IdfTable(long[] keys, float[] weights, Steps steps) {
         this(keys, weights, steps, KeyTable.of(keys, steps.keyBits()));
     }
 
-    private Idf(long[] keys, float[] weights, Steps steps, KeyTable table) {
+    private IdfTable(long[] keys, float[] weights, Steps steps, KeyTable table) {
         this.keys = keys;
         this.weights = weights;
         this.steps = steps;
@@ -58,8 +58,8 @@ public final class Idf {
      * @param steps the quantization
      * @return the rounded weights
      */
-    public static Idf compact(long[] keys, float[] weights, Steps steps) {
-        return new Idf(keys.clone(), rounded(weights, steps), steps);
+    public static IdfTable compact(long[] keys, float[] weights, Steps steps) {
+        return new IdfTable(keys.clone(), rounded(weights, steps), steps);
     }
 
     /**
@@ -70,12 +70,12 @@ public final class Idf {
      * @return the new frequencies
      * @throws IllegalArgumentException if the number of weights or of key bits differs
      */
-    public Idf withWeights(float[] newWeights, Steps newSteps) {
+    public IdfTable withWeights(float[] newWeights, Steps newSteps) {
         if (newWeights.length != keys.length || newSteps.keyBits() != steps.keyBits()) {
             throw new IllegalArgumentException(newWeights.length + " weights for keys of " + newSteps.keyBits()
                     + " bits (expected " + keys.length + " and " + steps.keyBits() + ")");
         }
-        return new Idf(keys, rounded(newWeights, newSteps), newSteps, table);
+        return new IdfTable(keys, rounded(newWeights, newSteps), newSteps, table);
     }
 
     private static float[] rounded(float[] weights, Steps steps) {
@@ -94,7 +94,7 @@ public final class Idf {
      * @param documents the number of documents
      * @return the weights
      */
-    public static Idf learned(long[] keys, int[] documentFrequencies, int documents) {
+    public static IdfTable learned(long[] keys, int[] documentFrequencies, int documents) {
         float[] weights = new float[keys.length];
         for (int i = 0; i < keys.length; i++) {
             if (documentFrequencies[i] < 1 || documentFrequencies[i] > documents) {
@@ -113,7 +113,7 @@ public final class Idf {
      * @param weights one weight per key
      * @return the weights, with rows in ascending unsigned key order
      */
-    public static Idf of(long[] keys, float[] weights) {
+    public static IdfTable of(long[] keys, float[] weights) {
         if (keys.length != weights.length) {
             throw new IllegalArgumentException(keys.length + " keys, " + weights.length + " weights");
         }
@@ -124,7 +124,7 @@ public final class Idf {
             sortedKeys[i] = keys[order[i]];
             sortedWeights[i] = weights[order[i]];
         }
-        return new Idf(sortedKeys, sortedWeights, Steps.EXACT);
+        return new IdfTable(sortedKeys, sortedWeights, Steps.EXACT);
     }
 
     /** {@return the number of features} */
