@@ -18,7 +18,6 @@ module org.parasift.features {
     exports org.parasift.features.internal.sparse;
     exports org.parasift.features.internal.topic;
     exports org.parasift.features.internal.vectors;
-
     exports org.parasift.features.internal.text to
             org.parasift.classify;
 

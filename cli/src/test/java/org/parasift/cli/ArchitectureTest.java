@@ -27,52 +27,58 @@ import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.parasift.classify.ArticleInput;
 import org.parasift.classify.Basis;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
+import org.parasift.classify.LanguageIdModel;
+import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.MultiLabelModel;
+import org.parasift.classify.Outcome;
+import org.parasift.classify.PageMetadata;
+import org.parasift.classify.Probabilities;
 import org.parasift.classify.Reason;
+import org.parasift.classify.RemovedSpan;
+import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.classify.internal.math.tree.RunSmoothing;
-import org.parasift.classify.internal.math.weights.Calibration;
-import org.parasift.classify.internal.math.weights.Link;
-import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.pipeline.unit.Pass;
 import org.parasift.cli.command.Verbs;
-import org.parasift.train.Training;
-import org.parasift.train.TrainingResult;
 
 /** The architecture rules that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("slow")
 @ArchTag("ci")
 class ArchitectureTest {
-    private static final String LEGACY = "org.parasift.classify.internal.legacy..";
     private static final String IO = "org.parasift.io..";
-    private static final String[] NEWS_TRAINERS = {
-        "org.parasift.train.markup..", "org.parasift.train.topic..", "org.parasift.train.internal.topic.."
-    };
     private static final String[] SHIPPED = {
         "org.parasift.text..", "org.parasift.token..", "org.parasift.features..", "org.parasift.classify.."
     };
 
     /** The only types of the {@code classify} API that its internal packages may use. */
     private static final Class<?>[] VALUE_TYPES = {
+        ArticleInput.class,
         Basis.class,
-        Calibration.class,
+        CleanedArticle.class,
         Decision.class,
         DecisionPolicy.class,
         Explanation.class,
-        FixedRule.class,
-        Link.class,
+        LanguageIdModel.class,
+        Model.class,
         ModelFormatException.class,
+        MultiLabelModel.class,
+        Outcome.class,
+        PageMetadata.class,
+        Probabilities.class,
         Reason.class,
-        RunSmoothing.class,
+        RemovedSpan.class,
+        SiteTemplates.class,
         Template.class,
         Topic.class,
         Verdict.class,
@@ -136,27 +142,6 @@ class ArchitectureTest {
             .should()
             .callMethodWhere(target(owner(assignableTo(Pass.class))).and(target(nameMatching("run"))));
 
-    /** The public classes assemble a model, so only they may select the passes of a tree model. */
-    @ArchTest
-    static final ArchRule currentPassesDoNotUseLegacyCode = noClasses()
-            .that()
-            .resideInAPackage("org.parasift.classify.internal..")
-            .and()
-            .resideOutsideOfPackage(LEGACY)
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage(LEGACY);
-
-    @ArchTest
-    static final ArchRule generalTrainingDoesNotDependOnTheTopicAndMarkupTrainers = noClasses()
-            .that()
-            .resideInAPackage("org.parasift.train..")
-            .and()
-            .resideOutsideOfPackages(NEWS_TRAINERS)
-            .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(NEWS_TRAINERS);
-
     @ArchTest
     static final ArchRule inferenceHasNoDependencies = classes()
             .that()
@@ -200,14 +185,11 @@ class ArchitectureTest {
             .should()
             .callMethodWhere(target(nameMatching("valueStream|propertyStream|forEachEntry|asOptional")));
 
-    /** The entry point only passes a user's trainer in, and its model out. */
+    /** {@code TrainLayersTest} narrows this to the packages that fit models. */
     @ArchTest
-    static final ArchRule trainersLiveInTrainFitOnly = noClasses()
+    static final ArchRule trainersLiveInTrainOnly = noClasses()
             .that()
-            .doNotBelongToAnyOf(Training.class, TrainingResult.class)
-            .and()
-            .resideOutsideOfPackages(
-                    "org.parasift.train.fit..", "org.parasift.train.tribuo..", "org.parasift.train.finetune..")
+            .resideOutsideOfPackage("org.parasift.train..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

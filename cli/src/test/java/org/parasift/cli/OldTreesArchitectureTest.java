@@ -11,6 +11,7 @@ import org.parasift.classify.internal.model.file.ModelSections;
 
 /** Keeps the code for old tree models apart, so that nobody has to read it to understand the rest. */
 @Tag("slow")
+@Tag("ci")
 class OldTreesArchitectureTest {
     private static final String OLD_TREES = "org.parasift.classify.internal.legacy..";
 
