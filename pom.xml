@@ -696,7 +696,9 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <arg>-Xlint:all,-processing,-options,-requires-automatic,-requires-transitive-automatic</arg>
+                <!-- "exports" cannot tell the API from the internal packages that are exported for the other jars.
+                     PublicTypesTest checks the signatures of the API instead. -->
+                <arg>-Xlint:all,-exports,-processing,-options,-requires-automatic,-requires-transitive-automatic</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -746,7 +748,7 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>-Xdoclint:all/protected</arg>
-                    <arg>-Xdoclint/package:org.parasift.text,org.parasift.token,org.parasift.features,org.parasift.classify,org.parasift.io,org.parasift.io.document</arg>
+                    <arg>-Xdoclint/package:org.parasift.text,org.parasift.token,org.parasift.features,org.parasift.classify,org.parasift.io,org.parasift.io.document,org.parasift.train,org.parasift.train.corpus,org.parasift.train.eval,org.parasift.train.fit,org.parasift.train.tribuo</arg>
                     <arg>-Xmaxwarns</arg>
                     <arg>1000</arg>
                   </compilerArgs>

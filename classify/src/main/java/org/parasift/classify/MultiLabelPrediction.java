@@ -39,7 +39,6 @@ public final class MultiLabelPrediction {
 
     /** Returns whether another object predicts the same labels, and has the same probabilities for all possible ones. */
     @Override
-    @SuppressWarnings("exports") // the annotation is needed only at compile time
     public boolean equals(@Nullable Object other) {
         return other instanceof MultiLabelPrediction that
                 && labels.equals(that.labels)

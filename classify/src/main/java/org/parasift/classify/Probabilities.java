@@ -60,7 +60,6 @@ public final class Probabilities {
 
     /** Returns whether another object has the same labels and probabilities. */
     @Override
-    @SuppressWarnings("exports") // the annotation is needed only at compile time
     public boolean equals(@Nullable Object other) {
         return other instanceof Probabilities that && labels.equals(that.labels) && Arrays.equals(values, that.values);
     }

@@ -16,6 +16,7 @@ import org.parasift.text.Paragraph;
  * place in a press export. The title and the site are looked up only if the model needs them. Immutable.
  */
 public final class ArticleContext implements ArticleInput {
+    @SuppressWarnings("UnnecessaryLambda") // one shared instance for every article
     private static final Supplier<String> UNKNOWN = () -> "";
 
     private final Article article;

@@ -8,7 +8,6 @@ import org.parasift.classify.internal.math.tree.TreeNodes;
 import org.parasift.classify.internal.math.weights.Link;
 
 /** Reads and writes the {@code TREE} section of a model file, and other trees in its layout. */
-@SuppressWarnings("exports") // only this module uses the class; other jars need the package for ModelContainer
 public final class TreeSection {
     private TreeSection() {}
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,7 +118,7 @@ class ExportTitleColumnTest {
 
     @Test
     void theJavaApiWritesTheSameTable() throws IOException {
-        Path in = write("in/a.txt", STORY).getParent();
+        Path in = Objects.requireNonNull(write("in/a.txt", STORY).getParent());
         Files.copy(FACTIVA, in.resolve("b.html"));
         assertThat(predictions(ArticleIO.open(in))).contains(TITLE).isEqualTo(out("classify", in));
         assertThat(predictions(ArticleIO.open(Files.newInputStream(FACTIVA), "-", ReadOptions.DEFAULT)))

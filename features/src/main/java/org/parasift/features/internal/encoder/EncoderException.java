@@ -10,7 +10,6 @@ public final class EncoderException extends RuntimeException {
         this(problem, nextStep, null);
     }
 
-    @SuppressWarnings("exports") // the annotation is needed only at compile time
     public EncoderException(String problem, String nextStep, @Nullable Throwable cause) {
         super(problem + " (" + nextStep + ")", cause);
     }

@@ -25,7 +25,6 @@ public interface EncoderRuntime {
         String hash();
 
         /** Returns the prefix for a new model: the given one or, if that is null, the folder's default prompt. */
-        @SuppressWarnings("exports") // the annotation is needed only at compile time
         String prefix(@Nullable String given);
 
         /** Returns the number of tokens after which a text is truncated. */

@@ -52,7 +52,6 @@ public final class SentenceEncoder {
      *
      * @param prefix is put before every text; null selects the folder's default prompt, if it has one
      */
-    @SuppressWarnings("exports") // the annotation is needed only at compile time
     public static SentenceEncoder forTraining(Path path, @Nullable String prefix) {
         EncoderRuntime.Folder folder = EncoderModule.runtime().read(path);
         String prompt = folder.prefix(prefix);

@@ -19,6 +19,9 @@ public final class DistinctKeys {
 
     private int size;
 
+    /** Creates an empty table. */
+    public DistinctKeys() {}
+
     /** Removes all keys. {@code likely} estimates the next number of keys; the table grows if there are more. */
     public void clear(int likely) {
         size = 0;

@@ -249,7 +249,6 @@ public final class VectorTable {
     }
 
     @Override
-    @SuppressWarnings("exports") // the annotation is needed only at compile time
     public boolean equals(@Nullable Object other) {
         return other instanceof VectorTable table
                 && name.equals(table.name)

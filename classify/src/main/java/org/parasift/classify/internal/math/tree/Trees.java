@@ -126,7 +126,6 @@ public final class Trees {
 
     /** Returns whether another object is a view of the same ensemble. */
     @Override
-    @SuppressWarnings("exports") // callers do not need the nullness annotation
     public boolean equals(@Nullable Object other) {
         return other instanceof Trees trees && ensemble.equals(trees.ensemble);
     }

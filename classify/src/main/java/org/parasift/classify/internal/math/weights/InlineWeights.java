@@ -9,7 +9,6 @@ import org.parasift.features.internal.sparse.FeatureBuffer;
  * keys. A lookup then needs no second memory access, which cuts the text scores of a scraped paragraph from 3.1 µs to
  * 1.7 µs.
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class InlineWeights {
     private static final int COLUMNS = 3;
     private static final int BYTES = 1 << Byte.SIZE;

@@ -18,7 +18,6 @@ import org.parasift.classify.internal.format.ModelWriter;
  * @param minScore the mean score that a language needs
  * @param minLead the amount by which it must exceed that of every other language
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record LearnedDetector(
         List<String> codes, SampleScorer languages, SampleScorer englishWords, double minScore, double minLead)
         implements LanguageDetector {

@@ -13,7 +13,6 @@ import org.parasift.classify.internal.parts.settings.FixedRule;
  * @param omittedRules the hand-set rules that are switched off
  * @param wording the score behind {@link LineColumns} or {@link PooledColumns}, if the trees have them
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record BlockModel(Ensemble first, Ensemble second, Set<FixedRule> omittedRules, Optional<WordingScore> wording) {
     /** Extracts the first-stage rows of a page. */
     public BlockRows rows(PageTree page) {

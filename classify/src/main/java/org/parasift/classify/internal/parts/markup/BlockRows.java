@@ -10,7 +10,6 @@ import org.parasift.classify.internal.math.tree.Ensemble;
 import org.parasift.classify.internal.math.weights.Logistic;
 
 /** The feature rows of the blocks of a page. Immutable and thread-safe. */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class BlockRows {
     private final PageTree tree;
     private final BlockFeatures features;

@@ -52,7 +52,6 @@ public final class ParsedPage extends WebPage {
     }
 
     @Override
-    @SuppressWarnings("exports") // callers do not need the nullness annotation
     public boolean equals(@Nullable Object other) {
         return other instanceof ParsedPage page
                 && article.equals(page.article)

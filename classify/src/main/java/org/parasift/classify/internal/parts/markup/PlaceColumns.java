@@ -11,7 +11,6 @@ import org.parasift.classify.internal.text.SentenceEnds;
  * Second-stage features for what introduces a paragraph: a question, a heading, a note mark or the author of a post.
  * They tell answers, notes, round-ups and quoted posts from the repeats and teasers that they resemble. Not thread-safe.
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class PlaceColumns {
     /** The column names, which are part of the model format. */
     public static final List<String> NAMES = List.of(

@@ -18,7 +18,6 @@ import org.parasift.features.internal.sparse.KeyNames;
  * The linear models of all labels. Most features matter to few labels, so each feature lists only its own weights, and
  * scoring a text takes time in proportion to those. Immutable and thread-safe.
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class SparseWeights {
     /** The most labels that a model can have, because their numbers are stored in 16 bits. */
     public static final int MAX_LABELS = Character.MAX_VALUE;

@@ -14,7 +14,6 @@ import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.text.Paragraph;
 
 /** Encodes the units of a text with what its layout shows about them. Owned by one thread. */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class NetworkInputs {
     private final TextEncoder encoder;
 

@@ -9,7 +9,6 @@ import org.parasift.features.internal.network.QuantizedRows;
 import org.parasift.features.internal.network.SubwordVectors;
 
 /** Reads and writes a {@link Network}; see docs/reference/model-format.md. */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class NetworkSection {
     // Limits that keep the buffers of a thread small, and every sum finite.
     public static final int MAX_WIDTH = 512;

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.parts.language.EnglishCheck;
 
 /** Cuts a paragraph into segments where the gap model predicts that a line break is missing. Owned by one thread. */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class ParagraphDivider {
     /** A paragraph may be a whole article if it has this many characters and makes up half of the text. */
     public static final int MERGED_ARTICLE = 300;

@@ -16,7 +16,6 @@ import org.parasift.classify.internal.math.tree.Ensemble;
  * @param joins gives the log-odds that a line break lies inside a paragraph, from {@link JoinFeatures}
  * @param segmentTrees gives the log-odds that a segment is boilerplate; a network ignores these and the thresholds
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble segmentTrees, Thresholds thresholds) {
     /**
      * The scores of a gap from which lines are divided, as log-odds.

@@ -9,7 +9,6 @@ import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 
 /** A model's value for each {@link PassSetting}. Immutable and thread-safe. */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class PassSettings {
 
     /** The values of a model that stores none. */

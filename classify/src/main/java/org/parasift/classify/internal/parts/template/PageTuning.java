@@ -15,7 +15,6 @@ import org.parasift.classify.internal.format.ModelWriter;
  * Holds what a fine-tuned model needs for web pages: the labels of its training lines, by a hash of their words, and the drop
  * threshold that fine-tuning selected for text. Immutable and thread-safe.
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class PageTuning {
 
     /** A shorter line of a story, such as a sub-heading, may also be an item of a menu. */

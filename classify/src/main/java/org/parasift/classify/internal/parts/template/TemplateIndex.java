@@ -14,7 +14,6 @@ import org.parasift.classify.internal.text.site.ArticleSite;
 import org.parasift.features.internal.learned.LineMemory;
 
 /** Finds the template that decides a line. Immutable and thread-safe. */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class TemplateIndex {
     private static final long EVERY_SITE = LineMemory.siteKey("");
     private static final long EVERY_SITE_BY_NAME = LineMemory.siteKey(ArticleSite.EVERY_SITE);

@@ -18,7 +18,6 @@ import org.parasift.classify.internal.parts.language.LanguageGroup;
  *
  * @param source supplies the weights, which the built-in model reads on first use
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record SubwordModel(Supplier<FoldedSubwords> source, String wordLanguage, SortedMap<String, Double> margins) {
     public SubwordModel {
         margins = Collections.unmodifiableSortedMap(new TreeMap<>(margins));

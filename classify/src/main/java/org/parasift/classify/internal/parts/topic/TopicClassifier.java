@@ -19,7 +19,6 @@ import org.parasift.features.internal.sparse.IdfTable;
  * @param threshold the probability below which an article is off-topic
  * @param review the probability below which an article is marked for review
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record TopicClassifier(
         LinearWeights weights, IdfTable idf, @Nullable SubwordModel subwords, double threshold, double review) {
     public TopicClassifier {

@@ -28,7 +28,6 @@ import org.parasift.token.Tokenizer;
  * <p>In the language of the word model, the result is the mean of both models' log-odds, but never far below the greater one,
  * so that an article is dropped only if they agree. In other languages it is the subword model's log-odds plus a margin.
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class TopicScorer {
     /** The most that the result may lie below either model's log-odds. */
     private static final double MAX_DISAGREEMENT = 1;

@@ -13,7 +13,6 @@ import org.parasift.classify.internal.format.ModelWriter;
  * @param notice scores whether a paragraph without an article is a notice
  * @param topic scores whether such a paragraph is anything but geopolitics; it suits only the topic model that it was trained with
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record Regressions(Regression inArticle, Regression cautious, Regression notice, Optional<Regression> topic) {
 
     private static final int INPUTS = Evidence.WITHOUT_WORDING;

@@ -23,7 +23,6 @@ import org.parasift.classify.internal.math.weights.LinearWeights;
  * @param maxLength the most characters of a text; a longer one is an article without line breaks
  * @param knowsOtherLanguages whether the table had enough text that is not English to remove such text
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record SingleTextModel(
         List<Double> inputs,
         LinearWeights words,

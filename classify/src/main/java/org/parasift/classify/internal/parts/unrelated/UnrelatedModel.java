@@ -18,7 +18,6 @@ import org.parasift.features.internal.page.AnalyzedPage;
  * @param tuning what it has learned from a user's labels, for paragraphs in articles
  * @param wording finds pitches, and replaces the English regressions for single paragraphs; formats 8 and 9 have none
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record UnrelatedModel(
         ContentWeights content,
         Regressions english,

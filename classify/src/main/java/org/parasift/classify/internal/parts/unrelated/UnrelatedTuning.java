@@ -15,7 +15,6 @@ import org.parasift.features.internal.page.AnalyzedPage;
  * What a user's labels add to the log-odds that a paragraph is out of place: a linear function of its subwords and of the
  * sum of their pretrained vectors. Immutable and thread-safe.
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class UnrelatedTuning {
     /** Names the part of a change that an explanation does not attribute to words. */
     public static final String FEATURE = "fine-tuning";

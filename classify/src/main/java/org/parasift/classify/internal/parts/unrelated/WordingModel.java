@@ -16,7 +16,6 @@ import org.parasift.classify.internal.format.ModelWriter;
  * @param softNews suits only the topic model that it was trained with
  * @param taught the spam rows of the tables that the model was fine-tuned on, in any language
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record WordingModel(
         WordingWeights weights,
         Regression inArticle,

@@ -189,7 +189,6 @@ public final class Layout {
     }
 
     /** Returns a paragraph's form if it has Markdown syntax. Unlike {@link #forms}, this costs nothing in plain text. */
-    @SuppressWarnings("exports") // exported only for Parasift's other jars
     public @Nullable LineForm markdownForm(int paragraph) {
         if (LineForm.at(paragraph, markdownForms) == null) {
             return null;

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
  * The line patterns that {@link LineForms} detects. Models with layout features read them as second-stage columns, so
  * their order and names are part of the model format. The fixed weights apply only to older second-stage models.
  */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public enum LineForm {
     /** A Markdown line that consists only of links. */
     LINKS("markdown:links", 3),

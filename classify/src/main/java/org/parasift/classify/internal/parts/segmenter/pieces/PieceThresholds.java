@@ -4,7 +4,6 @@ import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter.Thresholds;
 
 /** Relates the thresholds for the pieces of a line to the one for whole lines. */
-@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class PieceThresholds {
     private PieceThresholds() {}
 
