@@ -66,8 +66,8 @@ public final class ArticleCleaner {
      *
      * @param classifier the classifier, for example from {@link ParagraphClassifier#load}
      * @return a cleaner with no phrase rules
-     * @throws IllegalArgumentException if the model was trained from scratch on single texts, and neither its training nor
-     *     {@link Model#withDropLabels} has named the label to remove
+     * @throws IllegalArgumentException if the model has a label to remove but was trained from scratch on single texts, and
+     *     neither its training nor {@link Model#withDropLabels} named that label
      */
     public static ArticleCleaner of(ParagraphClassifier classifier) {
         return new ArticleCleaner(requireCleaning(classifier), CleaningRules.NONE, "", () -> "");
@@ -88,7 +88,7 @@ public final class ArticleCleaner {
 
     /**
      * Cleans plain text, Markdown or HTML. Each non-blank line of text is a paragraph; the built-in model also handles missing
-     * and misplaced line breaks. HTML is read as in a table cell: a page by its markup, and a fragment by its visible text.
+     * and misplaced line breaks. A whole HTML page is classified by its markup, and a fragment by its visible text.
      *
      * @param text the whole article; blank text is returned unchanged
      * @return the cleaned text, the removed spans and the outcome; for HTML, offsets refer to the visible text
@@ -153,7 +153,7 @@ public final class ArticleCleaner {
         return withModel(ModelImpl::keepOtherLanguages);
     }
 
-    /** {@return a cleaner that does not look for advertisements and paragraphs on another topic than their article} */
+    /** {@return a cleaner that skips the check for advertisements and paragraphs that are unrelated to their article} */
     public ArticleCleaner keepUnrelated() {
         return withModel(ModelImpl::keepUnrelated);
     }
@@ -219,7 +219,7 @@ public final class ArticleCleaner {
      * @return a cleaner for the article with that title
      */
     public ArticleCleaner withTitle(String title) {
-        return new ArticleCleaner(classifier, rules, title, site);
+        return new ArticleCleaner(classifier, rules, Objects.requireNonNull(title, "title"), site);
     }
 
     /**

@@ -18,8 +18,8 @@ import java.util.SortedMap;
  * }</pre>
  *
  * <p>A <em>news model</em>, such as the built-in one, scores each paragraph in the context of its article. A model that
- * was trained from scratch scores each text on its own. You can call every method on both; one that switches off a part
- * that the model lacks changes no prediction. In method names, "subject" means topic.
+ * was trained from scratch scores each text on its own. Every method works on both kinds. Disabling a part that the
+ * model lacks has no effect. In method names, "subject" means topic.
  */
 public abstract class Model {
     /** Creates a model. Only Parasift may extend this class. */
@@ -50,8 +50,9 @@ public abstract class Model {
     /**
      * Replaces the review and drop thresholds.
      *
-     * @param policy the new thresholds
+     * @param policy the new thresholds; another label is applied as by {@link #withDropLabels}
      * @return a copy
+     * @throws IllegalArgumentException if the model cannot drop the policy's label
      */
     public abstract Model withPolicy(DecisionPolicy policy);
 
@@ -65,7 +66,7 @@ public abstract class Model {
      */
     public abstract Model withDropThreshold(double probability);
 
-    /** {@return the labels of the paragraphs that cleaning removes; empty if the model lacks that of its {@link #policy}} */
+    /** {@return the labels of the paragraphs that cleaning removes; empty if the model has no label to remove} */
     public abstract List<String> dropLabels();
 
     /**
@@ -73,7 +74,7 @@ public abstract class Model {
      * removed other labels before, its drop and review thresholds are reset to 0.5. With two labels, the drop threshold is at
      * least the {@linkplain #labelThresholds label's own}.
      *
-     * <p>A model from scratch that has seen no article cleans only after this call, or if its training named the labels.
+     * <p>A model trained from scratch on single texts can clean only after this call or {@code Training.dropLabels}.
      *
      * @param labels some of the model's labels
      * @return a copy, or this model if it already cleans by removing these labels
@@ -125,7 +126,7 @@ public abstract class Model {
     /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */
     public abstract Model keepOtherLanguages();
 
-    /** {@return a model that does not look for advertisements and paragraphs on another topic than their article} */
+    /** {@return a model that skips the check for advertisements and paragraphs that are unrelated to their article} */
     public abstract Model keepUnrelated();
 
     /** {@return a copy that classifies web pages with the built-in markup model, recorded as {@code markup = built-in}} */

@@ -143,4 +143,10 @@ public final class MultiLabelClassifier {
     public MultiLabelModel model() {
         return model;
     }
+
+    /** {@return a description of the model} */
+    @Override
+    public String toString() {
+        return "MultiLabelClassifier[" + model + "]";
+    }
 }

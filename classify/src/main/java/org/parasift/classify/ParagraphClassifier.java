@@ -67,7 +67,7 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Loads a model whose sentence encoder is in another place than {@link #load(Path)} searches.
+     * Loads a model with its sentence encoder from the given folder.
      *
      * @param file the {@code .psm} file
      * @param encoder the folder of the encoder; ignored if the model uses none
@@ -268,6 +268,12 @@ public final class ParagraphClassifier {
      */
     public ParagraphClassifier withMarkup(Markup markup) {
         return new ParagraphClassifier(delegate.with(markup.setting()));
+    }
+
+    /** {@return a description of the model} */
+    @Override
+    public String toString() {
+        return "ParagraphClassifier[" + model() + "]";
     }
 
     ArticleClassifier delegate() {

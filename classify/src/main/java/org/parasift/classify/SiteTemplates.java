@@ -60,4 +60,10 @@ public final class SiteTemplates {
         both.addAll(more.templates);
         return new SiteTemplates(List.copyOf(both));
     }
+
+    /** {@return the number of templates} */
+    @Override
+    public String toString() {
+        return "SiteTemplates[" + templates.size() + "]";
+    }
 }

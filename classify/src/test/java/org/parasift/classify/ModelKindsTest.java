@@ -62,6 +62,23 @@ class ModelKindsTest {
     }
 
     @Test
+    void aPolicyCannotNameALabelThatTheModelMayNotDrop() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> BUILT_IN.withPolicy(new DecisionPolicy("on-topic", 0.5, 0.5)))
+                .withMessage("a news model can drop only the label spam");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> BUILT_IN.withPolicy(new DecisionPolicy("junk", 0.5, 0.5)))
+                .withMessageContaining("junk");
+        DecisionPolicy policy = new DecisionPolicy("b", 0.3, 0.8);
+        assertThat(Models.threeLabels().withPolicy(policy).policy()).isEqualTo(policy);
+    }
+
+    @Test
+    void aClassifierPrintsItsModel() {
+        assertThat(ParagraphClassifier.of(BUILT_IN)).hasToString("ParagraphClassifier[" + BUILT_IN + "]");
+    }
+
+    @Test
     void aModelPrintsItsKindAndSettings() {
         assertThat(BUILT_IN).hasToString("Model[network; labels: on-topic, spam; drops: spam; topic: geopolitics]");
         assertThat(Models.threeLabels().toString()).matches("Model\\[linear, \\d+ features; labels: a, b, c]");

@@ -2,8 +2,10 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -71,5 +73,12 @@ class SingleTextsTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> classifier.classifyTexts(List.of(html)))
                 .withMessageContaining("parasift-io");
+    }
+
+    @Test
+    void aMissingTextIsNamedByItsIndex() {
+        assertThatNullPointerException()
+                .isThrownBy(() -> ParagraphClassifier.builtIn().classifyTexts(Arrays.asList("Talks resume", null)))
+                .withMessage("texts has null at index 1");
     }
 }

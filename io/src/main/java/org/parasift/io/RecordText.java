@@ -40,6 +40,11 @@ record RecordText(InputDocument.Text source) implements Document.Text {
 
     @Override
     public String site() {
+        return source.site();
+    }
+
+    @Override
+    public String templateSite() {
         return source.templateSite();
     }
 

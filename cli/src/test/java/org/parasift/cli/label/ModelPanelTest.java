@@ -110,7 +110,8 @@ class ModelPanelTest {
 
     private static void saveModel(Browser browser) throws InterruptedException {
         browser.press("t");
-        browser.click("#try");
+        // The button moves when new scores arrive, so a click at its coordinates could miss.
+        browser.value("document.getElementById('try').click() ?? ''");
         browser.await("document.querySelector('#tried .changes') !== null");
     }
 }

@@ -21,7 +21,7 @@ public sealed interface Document {
     /** {@return the record's name in every output} */
     String id();
 
-    /** An article, with what its record says about it. */
+    /** An article with its record's metadata. */
     non-sealed interface Text extends Document {
         /** {@return the text and its paragraphs} */
         Article article();
@@ -32,8 +32,11 @@ public sealed interface Document {
         /** {@return the article's <code>http</code> or <code>https</code> address, or an empty string if it is unknown} */
         String url();
 
-        /** {@return the site under which templates are learned and applied, or an empty string if it is unknown} */
+        /** {@return the site that the record's fields, name or folder give, or an empty string if it is unknown} */
         String site();
+
+        /** {@return the site under which templates are learned and applied, or an empty string if it is unknown} */
+        String templateSite();
 
         /** {@return the name of the record's file, as it was given or found in a folder} */
         String file();

@@ -17,6 +17,13 @@ public final class TextLists {
      * @param predict a thread-safe function
      */
     public static <T> List<T> map(List<String> texts, Recipe recipe, Function<String, T> predict) {
+        int index = 0;
+        for (String text : texts) {
+            if (text == null) {
+                throw new NullPointerException("texts has null at index " + index);
+            }
+            index++;
+        }
         Stream<String> each = recipe.encoder().isPresent() ? texts.parallelStream() : texts.stream();
         return each.map(predict).toList();
     }

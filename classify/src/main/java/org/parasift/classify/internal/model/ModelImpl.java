@@ -38,8 +38,6 @@ import org.parasift.features.internal.recipe.Recipe;
  * in their names require a kind of model.
  */
 public final class ModelImpl extends Model {
-    private static final int NAMED_LABELS = 10;
-
     private final Engine engine;
     private final SiteTemplates templates;
     private final TemplateIndex index;
@@ -108,17 +106,7 @@ public final class ModelImpl extends Model {
 
     @Override
     public String toString() {
-        List<String> labels = labels();
-        String more = labels.size() > NAMED_LABELS ? " and " + (labels.size() - NAMED_LABELS) + " more" : "";
-        return "Model[" + engine.description() + (fineTuning().isPresent() ? ", fine-tuned" : "")
-                + "; labels: " + String.join(", ", labels.subList(0, Math.min(NAMED_LABELS, labels.size()))) + more
-                + (dropLabels().isEmpty() ? "" : "; drops: " + String.join(", ", dropLabels()))
-                + (judgesSubject()
-                        ? "; topic: " + topicModel().map(TopicModel::name).orElse("geopolitics")
-                        : "")
-                + (templates.isEmpty()
-                        ? ""
-                        : "; site templates: " + templates.list().size()) + "]";
+        return ModelDescription.of(engine, this);
     }
 
     // Features and weights
@@ -232,6 +220,9 @@ public final class ModelImpl extends Model {
 
     @Override
     public ModelImpl withPolicy(DecisionPolicy policy) {
+        if (!policy.dropLabel().equals(policy().dropLabel())) {
+            return withDropLabels(List.of(policy.dropLabel())).withPolicy(policy);
+        }
         String dropLabel = labelNames().standard(policy.dropLabel());
         return with(metadata.withPolicy(new DecisionPolicy(dropLabel, policy.review(), policy.drop())));
     }
@@ -354,7 +345,7 @@ public final class ModelImpl extends Model {
     /** Moves the threshold of the topic model, and throws {@link IllegalArgumentException} if there is none. */
     public ModelImpl withSubjectThreshold(double probability) {
         if (topicFilter().isEmpty()) {
-            throw new IllegalArgumentException("the model has no topic model");
+            throw new IllegalArgumentException("the model has no topic filter with a threshold");
         }
         return rescoredBy(requireNews().withTopicThreshold(probability));
     }

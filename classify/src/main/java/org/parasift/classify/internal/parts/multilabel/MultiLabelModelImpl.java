@@ -22,6 +22,7 @@ import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.classify.internal.math.weights.Logistic;
+import org.parasift.classify.internal.text.LabelList;
 import org.parasift.features.internal.learned.Knowledge;
 import org.parasift.features.internal.page.AnalyzedPage;
 import org.parasift.features.internal.recipe.Extractor;
@@ -110,6 +111,11 @@ public final class MultiLabelModelImpl extends MultiLabelModel {
 
     public LabelRule rule() {
         return rule;
+    }
+
+    @Override
+    public String toString() {
+        return "MultiLabelModel[labels: " + LabelList.of(labels) + "]";
     }
 
     @Override

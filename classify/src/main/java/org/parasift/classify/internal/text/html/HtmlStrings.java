@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.text.html;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.parasift.classify.WebPage;
@@ -14,6 +15,7 @@ public final class HtmlStrings {
      * @throws IllegalArgumentException if the string is HTML and {@code parasift-io} is absent
      */
     public static String text(String value) {
+        Objects.requireNonNull(value, "text");
         return HtmlCheck.isHtml(value) ? parser().text(value) : value;
     }
 
@@ -23,6 +25,7 @@ public final class HtmlStrings {
      * @throws IllegalArgumentException if it is one and {@code parasift-io} is absent
      */
     public static Optional<WebPage> page(String value) {
+        Objects.requireNonNull(value, "text");
         return HtmlCheck.isPage(value) ? Optional.of(parser().page(value)) : Optional.empty();
     }
 
