@@ -38,7 +38,8 @@ public final class Documents implements Iterator<Document>, Closeable {
     InputDocument nextWithSource() {
         InputDocument next = input.next();
         return next instanceof InputDocument.Failed failed
-                ? new InputDocument.Failed(failed.id(), JavaAdvice.of(failed.reason()), failed.source(), failed.rows())
+                ? new InputDocument.Failed(
+                        failed.id(), JavaAdvice.afterPlace(failed.reason()), failed.source(), failed.rows())
                 : next;
     }
 
@@ -52,7 +53,7 @@ public final class Documents implements Iterator<Document>, Closeable {
      * @return one message per kind of problem, which starts with its first files and lines
      */
     public List<String> notices() {
-        return input.notices().lines().stream().map(JavaAdvice::of).toList();
+        return input.notices().lines().stream().map(JavaAdvice::afterPlace).toList();
     }
 
     /** {@return the number of malformed byte sequences that were replaced with U+FFFD in all finished files} */

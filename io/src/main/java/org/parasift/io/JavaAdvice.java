@@ -1,10 +1,10 @@
 package org.parasift.io;
 
+import static org.parasift.io.internal.data.Rewording.literal;
+import static org.parasift.io.internal.data.Rewording.rule;
+
 import java.util.Locale;
-import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.parasift.io.internal.data.Rewording;
 
 /**
  * Rewrites the messages of the readers, which name command-line options, for Java callers.
@@ -15,49 +15,44 @@ import java.util.regex.Pattern;
  * </pre>
  */
 final class JavaAdvice {
-    /** An option after a space or parenthesis, so that a file name is never taken for one, and any value that follows it. */
-    private static final Pattern OPTION = Pattern.compile(
-            "(?<![^ (])--([a-z]+(?:-[a-z]+)?)" + "(?: ('.*?'|\"\"|\\d+|csv|text|jsonl|windows-1252))?(?=[ ),;]|$)");
+    private static final String FORMAT = " (csv|text|jsonl)";
 
-    private static final Map<String, String> METHODS = Map.of(
-            "text-column", "withText",
-            "text-field", "withText",
-            "id-column", "withId",
-            "article-column", "withArticle",
-            "paragraph-column", "withParagraph",
-            "from", "withFormat",
-            "encoding", "withEncoding",
-            "lenient", "withLenient",
-            "largest-record", "withLargestRecord",
-            "largest-ratio", "withLargestRatio");
+    private static final Rewording RULES = new Rewording(
+            rule("numbers: --text-column (\\d+)", it -> "numbers: ReadOptions.withText(" + literal(it.group(1)) + ")"),
+            method("--text-(?:column|field)", "withText"),
+            method("--id-column", "withId"),
+            method("--article-column", "withArticle"),
+            method("--paragraph-column", "withParagraph"),
+            rule("--from" + FORMAT, it -> "ReadOptions.withFormat(Format." + constant(it.group(1)) + ")"),
+            method("--from", "withFormat"),
+            rule("--to" + FORMAT, it -> "OutputFormat." + constant(it.group(1))),
+            rule("--encoding windows-1252", "ReadOptions.withEncoding(Charset.forName(\"windows-1252\"))"),
+            method("--encoding", "withEncoding"),
+            method("--lenient", "withLenient"),
+            method("--largest-record", "withLargestRecord"),
+            method("--largest-ratio", "withLargestRatio"),
+            rule("PARASIFT_JAVA_OPTS=(-\\w+)", it -> "java " + it.group(1)));
 
     private JavaAdvice() {}
 
+    /** Rewords a message that does not start with a file name. */
     static String of(String message) {
-        return OPTION.matcher(message)
-                .replaceAll(option -> Matcher.quoteReplacement(inJava(option)))
-                .replace("PARASIFT_JAVA_OPTS=", "java ");
+        return RULES.of(message);
     }
 
-    private static String inJava(MatchResult option) {
-        String name = option.group(1);
-        String value = option.group(2);
-        if (name.equals("to") && value != null) {
-            return "OutputFormat." + value.toUpperCase(Locale.ROOT);
-        }
-        String method = METHODS.get(name);
-        if (method == null) {
-            return option.group();
-        }
-        return "ReadOptions." + method + (value == null ? "" : "(" + argument(name, value) + ")");
+    /** Rewords a message that starts with a file name. */
+    static String afterPlace(String message) {
+        return RULES.afterPlace(message);
     }
 
-    private static String argument(String option, String value) {
-        String literal = '"' + value.replaceAll("^['\"]|['\"]$", "") + '"';
-        return switch (option) {
-            case "from" -> "Format." + value.toUpperCase(Locale.ROOT);
-            case "encoding" -> "Charset.forName(" + literal + ")";
-            default -> literal;
-        };
+    /** Replaces an option with a method, and any value that follows it with the argument. */
+    private static Rewording.Rule method(String option, String name) {
+        return rule(
+                option + "(?: (" + Rewording.QUOTED + "|\"\"|\\d+))?",
+                it -> "ReadOptions." + name + (it.group(1) == null ? "" : "(" + literal(it.group(1)) + ")"));
+    }
+
+    private static String constant(String format) {
+        return format.toUpperCase(Locale.ROOT);
     }
 }

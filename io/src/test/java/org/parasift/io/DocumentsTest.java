@@ -71,9 +71,18 @@ class DocumentsTest {
             a --id-column too, or --text-column 2   => a ReadOptions.withId too, or ReadOptions.withText("2")
             as in PARASIFT_JAVA_OPTS=-Xmx8g         => as in java -Xmx8g
             a--lenient --from.csv: zstd --long=31   => a--lenient --from.csv: zstd --long=31
+            'a --lenient b' (see --text-column)     => 'a --lenient b' (see ReadOptions.withText)
+            'as PARASIFT_JAVA_OPTS=-Xmx1g' is bad   => 'as PARASIFT_JAVA_OPTS=-Xmx1g' is bad
             """)
     void onlyOptionsAreRewritten(String message, String expected) {
         assertThat(JavaAdvice.of(message)).isEqualTo(expected);
+    }
+
+    @Test
+    void aFileNameIsNotRewritten() throws IOException {
+        try (Documents documents = open("a --lenient b.csv", "article,paragraph,text\na,0,One.\na,0,Two.\n")) {
+            assertThat(documents.next().toString()).contains("a --lenient b.csv:", "ReadOptions.withParagraph");
+        }
     }
 
     @Test

@@ -197,7 +197,7 @@ final class ParquetCorpus {
         try {
             return new ParquetRows(all, types, options);
         } catch (MalformedDataException e) {
-            throw new InputException(folders.above(), e.line(), String.valueOf(e.getMessage())).causedBy(e);
+            throw new InputException(folders.above(), e.line(), String.valueOf(e.getMessage()), e);
         }
     }
 

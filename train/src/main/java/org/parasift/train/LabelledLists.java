@@ -10,8 +10,8 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.parasift.io.internal.data.JsonObject;
 import org.parasift.io.internal.data.MalformedDataException;
 import org.parasift.io.internal.markup.HtmlText;
@@ -19,7 +19,10 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.data.CommandLineMessage;
+import org.parasift.train.internal.wording.JavaWording;
 
 /**
  * Converts lists of texts and labels to a corpus. They pass through the reader for JSON Lines, so that they give the same
@@ -29,15 +32,10 @@ final class LabelledLists {
     /** The name in messages, which count the rows from 1. */
     private static final String NAME = "list";
 
-    private static final CorpusOptions OPTIONS = new CorpusOptions(
-            CsvColumns.USUAL,
-            Optional.empty(),
-            false,
-            false,
-            Optional.of(true),
-            true,
-            Integer.MAX_VALUE,
-            HtmlText::ofValue);
+    private static final CorpusOptions OPTIONS = CorpusOptions.of(CsvColumns.USUAL)
+            .withJson(true)
+            .withNaAsLabel(true)
+            .withTextConverter(HtmlText::ofValue);
 
     private LabelledLists() {}
 
@@ -61,6 +59,20 @@ final class LabelledLists {
             return MultiLabelCorpus.read(records, NAME, OPTIONS, MultiLabelCorpus.SEPARATOR);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Runs a step of training on lists, and removes the advice on columns from its failure. */
+    static <T> T withoutColumnAdvice(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (InputException e) {
+            String message = CommandLineMessage.of(e);
+            String shorter = JavaWording.withoutColumns(message);
+            if (!e.file().equals(NAME) || shorter.equals(message)) {
+                throw e;
+            }
+            throw new InputException(NAME, e.line(), shorter.substring(shorter.indexOf(": ") + 2), e.getCause());
         }
     }
 

@@ -5,10 +5,13 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelFormatException;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.features.internal.encoder.EncoderException;
 import org.parasift.features.internal.encoder.SentenceEncoder;
 import org.parasift.features.internal.recipe.Recipe;
 import org.parasift.features.internal.vectors.VectorTable;
@@ -32,6 +35,7 @@ import org.parasift.train.internal.result.Outcome;
 import org.parasift.train.internal.route.Routes;
 import org.parasift.train.internal.tuning.LabelOptions;
 import org.parasift.train.internal.tuning.OldTreeModels;
+import org.parasift.train.internal.wording.ReadLog;
 import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
 
@@ -65,6 +69,9 @@ public final class Training {
     private final TrainingOptions.Builder options = TrainingOptions.builder();
     private int recipes;
 
+    /** Lists have no columns, so messages omit the advice on them. */
+    private boolean fromLists;
+
     /** An encoder that has yet to be fitted to the texts. */
     private @Nullable SentenceEncoder encoder;
 
@@ -77,7 +84,7 @@ public final class Training {
         this(
                 data,
                 Stream.concat(
-                                data.corpus().notices().lines().stream(),
+                                ReadLog.of(data.corpus().warnings()).lines().stream(),
                                 CorpusChecks.suggestionWarning(data.corpus()).stream())
                         .toList());
     }
@@ -93,7 +100,7 @@ public final class Training {
      * @throws NullPointerException if an element is null; the message has its index
      */
     public static Training of(List<String> texts, List<String> labels) {
-        return of(LabelledLists.singleLabel(texts, labels));
+        return ofLists(() -> of(LabelledLists.singleLabel(texts, labels)));
     }
 
     /**
@@ -129,7 +136,7 @@ public final class Training {
      * @return a training with the default options
      */
     public static Training ofMultiLabel(List<String> texts, List<? extends Collection<String>> labels) {
-        return ofMultiLabel(LabelledLists.multiLabel(texts, labels));
+        return ofLists(() -> ofMultiLabel(LabelledLists.multiLabel(texts, labels)));
     }
 
     /**
@@ -153,6 +160,12 @@ public final class Training {
      */
     public static Training ofMultiLabel(MultiLabelCorpus corpus) {
         return new Training(TrainingData.of(corpus));
+    }
+
+    private static Training ofLists(Supplier<Training> reading) {
+        Training training = LabelledLists.withoutColumnAdvice(reading);
+        training.fromLists = true;
+        return training;
     }
 
     /**
@@ -213,7 +226,17 @@ public final class Training {
      * @return this training
      */
     public Training trainer(Trainer<Label> trainer) {
-        return trainer(new TrainerSpec.Configured(TrainerConfig.of(trainer)));
+        return trainer(TrainerConfig.of(trainer));
+    }
+
+    /**
+     * Adds a Tribuo trainer from a configuration. Its model is converted as in {@link #trainer(Trainer)}.
+     *
+     * @param trainer a trainer such as {@code TrainerConfig.read(Path.of("sgd.xml"))}
+     * @return this training
+     */
+    public Training trainer(TrainerConfig trainer) {
+        return trainer(new TrainerSpec.Tribuo(Objects.requireNonNull(trainer, "trainer")));
     }
 
     /**
@@ -235,9 +258,10 @@ public final class Training {
      *
      * @param folder the encoder's files
      * @return this training
+     * @throws ModelFormatException if the encoder or its module is missing, damaged or unsupported
      */
     public Training encoder(Path folder) {
-        return encoder(SentenceEncoder.forTraining(folder, null));
+        return openEncoder(folder, null);
     }
 
     /**
@@ -246,13 +270,14 @@ public final class Training {
      * @param folder the encoder's files
      * @param prefix the prefix, such as {@code "query: "}
      * @return this training
+     * @throws ModelFormatException if the encoder or its module is missing, damaged or unsupported
      */
     public Training encoder(Path folder, String prefix) {
-        return encoder(SentenceEncoder.forTraining(folder, Objects.requireNonNull(prefix, "prefix")));
+        return openEncoder(folder, Objects.requireNonNull(prefix, "prefix"));
     }
 
-    private Training encoder(SentenceEncoder opened) {
-        encoder = opened;
+    private Training openEncoder(Path folder, @Nullable String prefix) {
+        encoder = usingEncoder(() -> SentenceEncoder.forTraining(folder, prefix));
         options.scratchOption("encoder");
         return this;
     }
@@ -286,10 +311,24 @@ public final class Training {
      * @throws InputException if the data does not suit the options, or a trainer rejects it. Unless you call {@link #anyway},
      *     also if the labels look like ids or seem reversed, or if a fine-tuned model is clearly worse than the one that it
      *     started from.
+     * @throws ModelFormatException if a sentence encoder fails
      * @throws java.util.concurrent.CancellationException if the thread is interrupted; the run ends after the current folds,
      *     and the thread stays interrupted
      */
     public TrainingResult run() {
+        return usingEncoder(() -> fromLists ? LabelledLists.withoutColumnAdvice(this::train) : train());
+    }
+
+    /** Reports the failure of an encoder as loading a model does. */
+    private static <T> T usingEncoder(Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (EncoderException e) {
+            throw new ModelFormatException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private TrainingResult train() {
         Interrupts.check();
         if (encoder != null) {
             Routes.select(data, options.build()); // refuses wrong labels and options before the slow encoding
@@ -307,6 +346,6 @@ public final class Training {
                     outcome.objection().get(),
                     "labels that improve the model; Training.anyway() accepts these");
         }
-        return new TrainingResult(outcome, notes);
+        return new TrainingResult(outcome, notes, fromLists);
     }
 }

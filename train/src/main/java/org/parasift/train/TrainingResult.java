@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
@@ -27,10 +28,12 @@ public final class TrainingResult {
     private final Outcome outcome;
     private final List<String> warnings;
 
-    TrainingResult(Outcome outcome, List<String> notesOnData) {
+    TrainingResult(Outcome outcome, List<String> notesOnData, boolean fromLists) {
         this.outcome = outcome;
-        this.warnings = Stream.concat(notesOnData.stream(), outcome.warnings().stream())
-                .map(JavaWording::of)
+        UnaryOperator<String> relevant = fromLists ? JavaWording::withoutColumns : UnaryOperator.identity();
+        this.warnings = Stream.concat(
+                        notesOnData.stream().map(relevant).map(JavaWording::afterPlace),
+                        outcome.warnings().stream().map(relevant).map(JavaWording::of))
                 .toList();
     }
 
@@ -87,8 +90,8 @@ public final class TrainingResult {
     }
 
     /**
-     * Writes the model, and next to it {@code NAME.manifest.json} and {@code NAME.metrics.json}. They are no more
-     * readable than the file of the training data.
+     * Writes the model, and next to it {@code NAME.manifest.json} and {@code NAME.metrics.json}. Their file
+     * permissions are at least as strict as those of the training data.
      *
      * @param file {@code NAME.psm}, or {@code NAME.tribuo} for a {@link #tribuoModel}
      * @throws IllegalArgumentException if the suffix is that of the other format

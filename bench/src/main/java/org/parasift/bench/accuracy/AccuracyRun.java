@@ -85,8 +85,8 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
         TreeMap<String, String> hashes = new TreeMap<>();
         for (String set : sets) {
             TextDataset texts = TextDataset.read(data, set);
-            hashes.putAll(texts.train().hashes());
-            hashes.putAll(texts.test().hashes());
+            hashes.putAll(texts.train().sha256ByFile());
+            hashes.putAll(texts.test().sha256ByFile());
             int asked = texts.test().counted().size();
             List<List<Object>> rows = new ArrayList<>();
             for (TunedCompetitor competitor : competitors) {

@@ -23,8 +23,8 @@ record MultiLabelReport(MultiLabelCorpus train, MultiLabelCorpus test, Result pa
     private static final int FEW_TEXTS = 5;
 
     ScoreReport toReport(int predictionRuns) {
-        TreeMap<String, String> hashes = new TreeMap<>(train.texts().hashes());
-        hashes.putAll(test.texts().hashes());
+        TreeMap<String, String> hashes = new TreeMap<>(train.texts().sha256ByFile());
+        hashes.putAll(test.texts().sha256ByFile());
         String input = String.format(
                 Locale.ROOT,
                 "%,d training texts and %,d test texts with %,d labels",

@@ -96,7 +96,7 @@ final class LearningCurveCommand extends ScoreCommand {
             return List.of();
         }
         Corpus corpus = CorpusReader.readCsv(path, CsvColumns.USUAL);
-        hashes.putAll(corpus.hashes());
+        hashes.putAll(corpus.sha256ByFile());
         return corpus.counted();
     }
 }

@@ -119,8 +119,7 @@ final class RebuildCommand extends BaseCommand {
             return BuiltInTraining.run(data, labels, settings, Optional.ofNullable(cache), console::say);
         } catch (TooFewRowsException e) {
             String problem = "too few examples: " + e.getMessage();
-            throw new InputException(data.toString(), 0, problem, "more data, or settings that keep more of it")
-                    .causedBy(e);
+            throw new InputException(data.toString(), 0, problem, "more data, or settings that keep more of it", e);
         }
     }
 

@@ -14,7 +14,7 @@ public record LanguageText(String language, boolean isPage, List<Example> rows) 
     /** Returns the story with up to {@code margin} lines on each side. */
     public LanguageText around(int margin) {
         int[] story = IntStream.range(0, rows.size())
-                .filter(i -> rows.get(i).counts() && !NewsExamples.isSpam(rows.get(i)))
+                .filter(i -> rows.get(i).isCounted() && !NewsExamples.isSpam(rows.get(i)))
                 .toArray();
         if (story.length == 0) {
             return this;

@@ -144,13 +144,13 @@ public final class NewsDataReader {
         table.rows().forEach(row -> revised.put(row.article() + " " + row.paragraph(), row));
         rows.replaceAll(row -> {
             LabelTable.Row label = revised.get(row.article().id() + " " + row.paragraph());
-            return label == null ? row : row.labelled(label.label(), label.kind(), label.sure());
+            return label == null ? row : row.withLabel(label.label(), label.kind(), label.sure());
         });
     }
 
     private List<Example> csv(Path file, CsvColumns columns) throws IOException {
         Corpus corpus = CorpusReader.readCsv(file, columns);
-        hashes.putAll(corpus.hashes());
+        hashes.putAll(corpus.sha256ByFile());
         return corpus.examples();
     }
 
@@ -168,7 +168,7 @@ public final class NewsDataReader {
 
     /** Replaces a source such as {@code cleaneval www.example.org} with its domain. */
     private static Example withDomain(Example row) {
-        return row.at(NewsExamples.domain(row.site().substring(row.site().lastIndexOf(' ') + 1)));
+        return row.withSite(NewsExamples.domain(row.site().substring(row.site().lastIndexOf(' ') + 1)));
     }
 
     private List<RawArticle> raw(Path file) throws IOException {

@@ -15,8 +15,8 @@ import org.parasift.builder.development.StorySet.Layout;
 import org.parasift.builder.development.Workload.Input;
 import org.parasift.builder.measures.PageFolds;
 import org.parasift.builder.topic.TopicData;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * The accuracy and speed of two models on the development sets of a data folder. The same models, data and seed give
@@ -30,7 +30,7 @@ import org.parasift.train.corpus.InputException;
  * @param notices what the readers skipped or guessed
  */
 public record DevelopmentComparison(
-        List<SetResult> sets, List<SpeedComparison> speed, List<Skipped> skipped, List<Corpus.ReadLog> notices) {
+        List<SetResult> sets, List<SpeedComparison> speed, List<Skipped> skipped, List<ReadLog> notices) {
     /** The file of advertisements and soft news, relative to the data folder. */
     public static final String UNRELATED = "unrelated/development.jsonl.xz";
 
@@ -111,7 +111,7 @@ public record DevelopmentComparison(
         Plan plan = models.a().kind() == ComparedModel.Kind.MARKUP ? MARKUP_MODELS : TEXT_MODELS;
         List<SetResult> results = new ArrayList<>();
         Set<Skipped> skipped = new LinkedHashSet<>();
-        List<Corpus.ReadLog> notices = new ArrayList<>();
+        List<ReadLog> notices = new ArrayList<>();
         for (DevelopmentSet set : plan.sets) {
             List<String> missing = set.files().stream()
                     .filter(file -> Files.notExists(folder.resolve(file)))

@@ -3,7 +3,7 @@ package org.parasift.builder.development;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** Data on which experiments may be scored. */
 interface DevelopmentSet {
@@ -16,5 +16,5 @@ interface DevelopmentSet {
      * @param notices receives what the reader skipped or guessed
      * @return one result for each form of the data, or none if it has too few usable rows for the metrics
      */
-    List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices) throws IOException;
+    List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException;
 }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** A set in one file whose texts form named groups, with one result for each group. */
 interface GroupedSet<T> extends DevelopmentSet {
@@ -23,7 +23,7 @@ interface GroupedSet<T> extends DevelopmentSet {
     }
 
     @Override
-    default List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
+    default List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices)
             throws IOException {
         Map<String, String> hashes = new HashMap<>();
         Map<String, List<T>> groups = read(folder.resolve(file()), hashes);

@@ -10,7 +10,7 @@ import org.parasift.builder.segments.LabelledLines;
 import org.parasift.builder.segments.Scrape;
 import org.parasift.builder.segments.Scraper;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** Labelled articles with all their lines joined by spaces, which measure the removal of segments by characters. */
 record JoinedSet(ParagraphSet source) implements DevelopmentSet {
@@ -20,8 +20,7 @@ record JoinedSet(ParagraphSet source) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         return source.unseen(folder, models).stream()
                 .map(rows -> rows.result(source.title() + ", one line", source.file(), metrics(rows, models, seed)))
                 .toList();

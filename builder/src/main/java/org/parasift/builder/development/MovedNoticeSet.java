@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.builder.data.NewsData;
 import org.parasift.builder.measures.SplicedArticle;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * The story lines of labelled articles, with one of their own prompts, bylines or furniture lines in the middle. Each
@@ -29,8 +29,7 @@ record MovedNoticeSet(ParagraphSet source) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         String title = source.title() + ", notices";
         return source.unseen(folder, models).flatMap(MovedNoticeSet::move).stream()
                 .map(rows -> LineMetrics.scoreNotices(title, source.file(), rows, KINDS, models, seed))

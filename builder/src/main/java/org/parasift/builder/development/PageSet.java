@@ -14,9 +14,9 @@ import org.parasift.builder.measures.PageFolds;
 import org.parasift.builder.measures.PageScore;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.internal.markup.HtmlText;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.markup.LabelledPage;
 import org.parasift.train.internal.text.Hashes;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** Web pages with their article text, which measure extraction from HTML with the topic filter off. */
 record PageSet(String title, String file) implements DevelopmentSet {
@@ -31,8 +31,7 @@ record PageSet(String title, String file) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         Path path = folder.resolve(file);
         ArticleCleaner a = models.a().cleaner().anyTopic();
         ArticleCleaner b = models.b().cleaner().anyTopic();

@@ -15,6 +15,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** A table of labelled paragraphs, which measures boilerplate removal with the topic filter off. */
 record ParagraphSet(String title, String file, Rows rows) implements DevelopmentSet {
@@ -34,8 +35,7 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         return unseen(folder, models, notices).stream()
                 .map(unseen -> LineMetrics.score(title, file, unseen, models, seed))
                 .toList();
@@ -46,10 +46,9 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
         return unseen(folder, models, new ArrayList<>());
     }
 
-    private Optional<UnseenRows> unseen(Path folder, ModelPair models, List<Corpus.ReadLog> notices)
-            throws IOException {
+    private Optional<UnseenRows> unseen(Path folder, ModelPair models, List<ReadLog> notices) throws IOException {
         Corpus all = read(folder.resolve(file));
-        notices.add(all.notices());
+        notices.add(ReadLog.of(all.warnings()));
         CorpusChecks.requireArticles(all);
         CorpusChecks.requireLabels(all, NewsData.LABELS, "the built-in model", "");
         TrainingOverlap overlap = rows == Rows.UNLICENSED
@@ -68,17 +67,18 @@ record ParagraphSet(String title, String file, Rows rows) implements Development
 
     private static Corpus readBySource(Path path) throws IOException {
         Corpus corpus = CorpusReader.readCsv(path, columns("kind", "source"));
-        List<Example> examples =
-                corpus.examples().stream().map(row -> row.at(host(row.site()))).toList();
+        List<Example> examples = corpus.examples().stream()
+                .map(row -> row.withSite(host(row.site())))
+                .toList();
         return new Corpus(
                 corpus.name(),
                 corpus.file(),
-                corpus.plain(),
+                corpus.standalone(),
                 corpus.articles(),
                 examples,
-                corpus.hashes(),
+                corpus.sha256ByFile(),
                 corpus.replaced(),
-                corpus.notices());
+                corpus.warnings());
     }
 
     private static String host(String source) {

@@ -12,7 +12,7 @@ import org.parasift.builder.measures.ScraperCorpus;
 import org.parasift.builder.measures.ScraperCorpus.Page;
 import org.parasift.builder.measures.StoryCounter;
 import org.parasift.builder.measures.StoryCounter.Counts;
-import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * The texts that real scrapers extracted from pages with ground truth. The {@linkplain PageFolds held-out pages} are in
@@ -28,8 +28,7 @@ record ScrapedSet(String title, String file, String pageFile, int step) implemen
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         ScraperCorpus corpus = ScraperCorpus.read(
                 folder.resolve(pageFile),
                 folder.resolve(file),

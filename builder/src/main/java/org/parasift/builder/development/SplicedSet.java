@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.parasift.builder.measures.SplicedArticle;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.markup.JsonLines;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * The story lines of labelled articles, with the headline and lead of another story inside. That story is from another
@@ -48,8 +48,7 @@ record SplicedSet(ParagraphSet source, String file) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         Map<String, Header> headers = new HashMap<>();
         JsonLines.read(folder.resolve(file), List.of("id"), new HashMap<>(), (json, line) -> {
             String title =

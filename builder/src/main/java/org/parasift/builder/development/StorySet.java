@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.parasift.builder.development.CleanedTexts.Text;
 import org.parasift.builder.measures.StoryCounter;
 import org.parasift.builder.measures.StoryCounter.Counts;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.markup.JsonLines;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * Texts that are only story, so that every removed word is lost. They have no sites, and are resampled by {@code unit}.
@@ -60,8 +60,7 @@ record StorySet(String title, String file, String unit, int step, List<Layout> l
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         Map<String, String> hashes = new HashMap<>();
         List<Story> stories = read(folder.resolve(file), hashes);
         if (stories.isEmpty()) {

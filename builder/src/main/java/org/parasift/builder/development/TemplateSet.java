@@ -17,7 +17,7 @@ import org.parasift.builder.measures.LabelledSite.Label;
 import org.parasift.builder.measures.RemovalCounts;
 import org.parasift.builder.measures.SiteRemovals;
 import org.parasift.classify.internal.model.ModelImpl;
-import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * Labelled lines and more articles of their sites, from which each model learns its own templates. A second result
@@ -32,8 +32,7 @@ record TemplateSet(ParagraphSet source, String file) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         Optional<UnseenRows> unseen = source.unseen(folder, models);
         if (unseen.isEmpty()
                 || !models.namesOf(model ->

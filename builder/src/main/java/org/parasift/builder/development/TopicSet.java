@@ -20,6 +20,7 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.topic.TopicArticle;
 import org.parasift.train.internal.topic.TopicLabel;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * Articles with topic labels, which measure the topic filter. Each article is one row, labelled {@code spam} if it is
@@ -32,8 +33,7 @@ record TopicSet(String title, String file) implements DevelopmentSet {
     }
 
     @Override
-    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<Corpus.ReadLog> notices)
-            throws IOException {
+    public List<SetResult> compare(Path folder, ModelPair models, long seed, List<ReadLog> notices) throws IOException {
         Corpus all = read(folder.resolve(file));
         return UnseenRows.of(all, TrainingOverlap.ofWholeFile(all, models)).stream()
                 .map(rows -> score(rows, models, seed))

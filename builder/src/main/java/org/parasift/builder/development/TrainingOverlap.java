@@ -32,7 +32,7 @@ public record TrainingOverlap(List<String> trainedOn, List<String> excluded) {
 
     /** Checks a corpus that holds a whole file: first the file, then each article. */
     static TrainingOverlap ofWholeFile(Corpus corpus, ModelPair models) {
-        TrainingOverlap file = ofFile(corpus.hashes(), models);
+        TrainingOverlap file = ofFile(corpus.sha256ByFile(), models);
         return file.isTrainingScore() ? file : ofArticles(corpus, models);
     }
 
@@ -41,7 +41,8 @@ public record TrainingOverlap(List<String> trainedOn, List<String> excluded) {
      * the sketches of the training articles can show that the rows are unseen.
      */
     static TrainingOverlap ofSkippedRows(Corpus corpus, ModelPair models) {
-        List<String> unverifiable = models.namesOf(model -> model.listsAnyOf(corpus.hashes()) && !hasSketches(model));
+        List<String> unverifiable =
+                models.namesOf(model -> model.listsAnyOf(corpus.sha256ByFile()) && !hasSketches(model));
         return unverifiable.isEmpty() ? ofArticles(corpus, models) : new TrainingOverlap(unverifiable, List.of());
     }
 

@@ -48,7 +48,7 @@ record UnseenRows(Corpus corpus, TrainingOverlap overlap, SamplingUnits sites) {
                 false,
                 rows.stream().map(Example::article).distinct().toList(),
                 rows,
-                corpus.hashes(),
+                corpus.sha256ByFile(),
                 0);
         return Optional.of(new UnseenRows(derived, overlap, new SamplingUnits("site", siteOf)));
     }

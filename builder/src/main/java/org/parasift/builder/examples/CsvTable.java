@@ -44,7 +44,7 @@ final class CsvTable {
                 rows.accept(record);
             }
         } catch (MalformedDataException e) {
-            throw new InputException(file.toString(), e.line(), String.valueOf(e.getMessage())).causedBy(e);
+            throw new InputException(file.toString(), e.line(), String.valueOf(e.getMessage()), e);
         }
         return Hashes.sha256(bytes);
     }

@@ -24,7 +24,7 @@ public record SyntheticParagraph(String text, boolean spam, String kind, boolean
     }
 
     public static SyntheticParagraph of(Example row) {
-        return new SyntheticParagraph(row.text(), NewsExamples.isSpam(row), row.kind(), row.counts());
+        return new SyntheticParagraph(row.text(), NewsExamples.isSpam(row), row.kind(), row.isCounted());
     }
 
     public static List<SyntheticParagraph> of(List<Example> rows) {

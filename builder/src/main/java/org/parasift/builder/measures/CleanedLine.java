@@ -35,7 +35,7 @@ public record CleanedLine(Example row, Verdict verdict, boolean removed, int kep
         return List.copyOf(Example.byArticle(rows).values()).parallelStream()
                 .flatMap(article -> {
                     CleanedArticle cleaned = cleanArticle.apply(article.get(0));
-                    return article.stream().filter(Example::counts).map(row -> line(row, cleaned));
+                    return article.stream().filter(Example::isCounted).map(row -> line(row, cleaned));
                 })
                 .toList();
     }

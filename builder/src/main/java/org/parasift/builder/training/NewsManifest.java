@@ -31,6 +31,6 @@ final class NewsManifest {
     }
 
     private static String counted(List<Example> rows) {
-        return Long.toString(rows.stream().filter(Example::counts).count());
+        return Long.toString(rows.stream().filter(Example::isCounted).count());
     }
 }

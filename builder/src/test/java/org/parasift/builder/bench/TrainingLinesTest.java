@@ -39,7 +39,7 @@ class TrainingLinesTest {
     @Test
     void onlyCertainLabelsTrainAndOnlyRandomArticlesAreDrawn() {
         List<Example> labelled =
-                List.of(spam("random"), spam("chosen"), spam("unsure").labelled(NewsData.SPAM, "", Sure.NO));
+                List.of(spam("random"), spam("chosen"), spam("unsure").withLabel(NewsData.SPAM, "", Sure.NO));
         List<Example> pages = List.of(spam("page"), spam(NewsExamples.WEB_PAGE + "page"));
 
         assertThat(TrainingLines.of(data(labelled, pages), List.of(), Set.of()).lines())

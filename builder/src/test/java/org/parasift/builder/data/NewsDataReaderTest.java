@@ -125,7 +125,7 @@ class NewsDataReaderTest {
     @Test
     void labelsWithoutTextAreJoinedWithTheirArticles() throws IOException {
         NewsData data = NewsDataReader.read(folder, of(labels("l.csv", "r,1,spam,promo,yes\n")));
-        assertThat(data.labelled().stream().filter(Example::counts).map(Example::text))
+        assertThat(data.labelled().stream().filter(Example::isCounted).map(Example::text))
                 .containsExactly("Troops left Iraq.", "Subscribe", "Two.");
         assertThat(data.chosen()).containsExactly("r");
         assertThat(data.pages()).extracting(Example::site).containsExactly("example.co.uk");

@@ -17,7 +17,7 @@ class WebPagesTest {
         List<Example> page =
                 Example.byArticle(rows(FIRST + "\n" + LAST)).values().iterator().next();
         assertThat(page)
-                .extracting(row -> row.counts() ? row.kind() : "uncertain")
+                .extracting(row -> row.isCounted() ? row.kind() : "uncertain")
                 .containsExactly("page", "body", "body", "uncertain", "body", "page", "comment", "notice");
         assertThat(page).extracting(Example::site).containsOnly("example.org");
     }

@@ -19,7 +19,7 @@ class MovedNoticeSetTest {
 
     @Test
     void teasersMixedLinesAndRepeatsOfTheStoryAreLeftOut() {
-        Example mixed = spam("Mixed", "promo").labelled(NewsData.SPAM, "promo", Sure.MIXED);
+        Example mixed = spam("Mixed", "promo").withLabel(NewsData.SPAM, "promo", Sure.MIXED);
 
         assertThat(copies(4, spam("More", "teaser"), mixed, spam("1", "furniture"), spam("Share", "promo")))
                 .containsExactly("1 2 [Share] 3 4");
@@ -31,7 +31,7 @@ class MovedNoticeSetTest {
     }
 
     private static Example spam(String text, String kind) {
-        return Example.ofText("a", text, NewsData.SPAM, "").labelled(NewsData.SPAM, kind, Sure.YES);
+        return Example.ofText("a", text, NewsData.SPAM, "").withLabel(NewsData.SPAM, kind, Sure.YES);
     }
 
     /** Returns the copies of a story of numbered lines, with spam in brackets. */

@@ -273,14 +273,14 @@ public final class LabelApi implements AutoCloseable {
         List<Example> counted = new ArrayList<>();
         for (int number : labelling.labelled()) {
             List<Example> rows = labelling.rows(number);
-            rows.stream().filter(Example::counts).forEach(counted::add);
+            rows.stream().filter(Example::isCounted).forEach(counted::add);
             // The first story paragraph identifies an article that has no title.
             Example first = rows.stream()
                     .filter(row -> row.label().equals(ON_TOPIC))
                     .findFirst()
                     .orElse(rows.get(0));
             long unsure = rows.stream()
-                    .filter(row -> !row.label().isEmpty() && !row.counts())
+                    .filter(row -> !row.label().isEmpty() && !row.isCounted())
                     .count();
             labelled.addObject()
                     .put("article", number)

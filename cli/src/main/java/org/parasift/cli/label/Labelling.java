@@ -93,8 +93,8 @@ public final class Labelling {
 
     private static List<Example> withTitle(List<Example> rows, String title) {
         return rows.stream()
-                .map(row ->
-                        row.with(new Example.Metadata(title, "", row.metadata().accepted())))
+                .map(row -> row.withMetadata(
+                        new Example.Metadata(title, "", row.metadata().accepted())))
                 .toList();
     }
 
@@ -186,7 +186,7 @@ public final class Labelling {
     }
 
     private static Example labelled(Example row, String label, String kind, Sure sure, boolean accepted) {
-        return row.labelled(label, kind, sure).with(row.metadata().accepted(accepted));
+        return row.withLabel(label, kind, sure).withMetadata(row.metadata().accepted(accepted));
     }
 
     private void change(int article, int paragraph, UnaryOperator<Example> edit) throws IOException {
@@ -213,7 +213,7 @@ public final class Labelling {
     public synchronized Corpus corpus(String name) throws IOException {
         List<List<Example>> counted = labelled().stream()
                 .map(this::rows)
-                .filter(rows -> rows.stream().anyMatch(Example::counts))
+                .filter(rows -> rows.stream().anyMatch(Example::isCounted))
                 .toList();
         List<Article> own = counted.stream().map(rows -> rows.get(0).article()).toList();
         List<Example> examples = counted.stream().flatMap(List::stream).toList();

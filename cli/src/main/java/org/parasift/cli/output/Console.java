@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.file.InputPermissions;
 import org.parasift.io.internal.data.Notices;
 import org.parasift.io.internal.numerals.NumberFormats;
-import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * A command's standard streams, their terminal properties, and the project folder. Results go to {@link #out()} and messages to
@@ -167,7 +167,7 @@ public final class Console {
     }
 
     /** Reports what the reader of labelled data noticed. */
-    public void tell(Corpus.ReadLog log, long replaced) {
+    public void tell(ReadLog log, long replaced) {
         tell(log.lines(), log.skipped(), replaced);
     }
 

@@ -37,7 +37,7 @@ public final class Figures {
 
     /** Does the same with a subject such as {@code either model}. Standalone texts are only counted, because they have no names. */
     public static String trainedOn(String subject, Corpus corpus, List<String> ids) {
-        return corpus.plain()
+        return corpus.standalone()
                 ? NumberFormats.count(ids.size(), "text") + " that " + subject + " was trained on"
                 : trainedOn(subject, ids);
     }

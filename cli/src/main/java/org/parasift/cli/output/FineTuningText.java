@@ -23,7 +23,7 @@ record FineTuningText(Outcome.FineTuning run) {
         if (evaluation.onTrainingData()) {
             return "";
         }
-        boolean scoresRemovals = !corpus().plain() && run.selection().fineTuned();
+        boolean scoresRemovals = !corpus().standalone() && run.selection().fineTuned();
         return (scoresRemovals ? ScoreTable.ofRemovals(evaluation) : ScoreTable.of(evaluation)) + "\n";
     }
 
@@ -32,14 +32,14 @@ record FineTuningText(Outcome.FineTuning run) {
     }
 
     private String gain(BaseComparison selected) {
-        return corpus().plain()
+        return corpus().standalone()
                 ? GainText.overBase(selected, BaseComparison.of(run.removals()), story())
                 : GainText.overBase(selected, story());
     }
 
     String candidates() {
         ModelSelection selection = run.selection();
-        String text = new CandidateTable(selection, run.removals(), corpus().plain(), story()).text();
+        String text = new CandidateTable(selection, run.removals(), corpus().standalone(), story()).text();
         return text + "\nchosen    " + selection.chosen() + ": " + selection.reason() + "\n";
     }
 

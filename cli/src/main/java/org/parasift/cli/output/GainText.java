@@ -24,7 +24,7 @@ final class GainText {
         }
         Scores scores = evaluation
                 .decided()
-                .filter(any -> !corpus.plain())
+                .filter(any -> !corpus.standalone())
                 .map(Evaluation.Decided::scores)
                 .orElse(evaluation.scores());
         return overBuiltIn(corpus, scores).orElseGet(() -> overRule(evaluation));
@@ -33,7 +33,7 @@ final class GainText {
     /** Compares the labels of single texts, or what cleaning removes from articles. */
     static Optional<String> overBuiltIn(Corpus corpus, Scores heldOut) {
         return BaseComparison.withBuiltIn(corpus, heldOut)
-                .map(comparison -> corpus.plain()
+                .map(comparison -> corpus.standalone()
                         ? line(List.of(labelF1(comparison)), comparison, "texts")
                         : overBase(comparison, CleaningLabels.STANDARD.story()));
     }

@@ -60,7 +60,7 @@ public final class TrainingText {
         CandidateTable table = new CandidateTable(
                 result.selection(),
                 result.removals(),
-                result.corpus().plain(),
+                result.corpus().standalone(),
                 CleaningLabels.of(result.base().model()).story());
         return data(result, from) + table.text() + "\nwrote     nothing\n";
     }
@@ -105,8 +105,10 @@ public final class TrainingText {
         int counted = corpus.counted().size();
         int left = corpus.examples().size() - counted;
         return "data      " + from + ": "
-                + (corpus.plain() ? "" : NumberFormats.count(corpus.articles().size(), "article") + ", ")
-                + NumberFormats.count(counted, corpus.plain() ? "text" : "paragraph")
+                + (corpus.standalone()
+                        ? ""
+                        : NumberFormats.count(corpus.articles().size(), "article") + ", ")
+                + NumberFormats.count(counted, corpus.standalone() ? "text" : "paragraph")
                 + (left > 0 ? " and " + left + " skipped as unsure" : "")
                 + "; labels " + String.join(", ", corpus.labels()) + "\n";
     }
@@ -136,7 +138,7 @@ public final class TrainingText {
 
     /** A model of single texts labels rows. One of articles labels paragraphs, and removes those labelled spam. */
     private static String commandFor(Outcome.SingleLabel result) {
-        if (result.corpus().plain()) {
+        if (result.corpus().standalone()) {
             return "predict";
         }
         Model model = result.model();
@@ -147,7 +149,7 @@ public final class TrainingText {
     public static String nextCommand(Outcome.SingleLabel result, Path file, List<String> options) {
         String first = nextCommand(commandFor(result), file, options);
         boolean alsoCleans =
-                result.corpus().plain() && ModelImpl.of(result.model()).isNews();
+                result.corpus().standalone() && ModelImpl.of(result.model()).isNews();
         return alsoCleans ? first + nextCommand("clean", file) : first;
     }
 

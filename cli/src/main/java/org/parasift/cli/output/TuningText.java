@@ -44,9 +44,9 @@ public final class TuningText {
         Tuning.Units units = tuning.units();
         boolean excluded = !evaluation.leaked().isEmpty() && !evaluation.onTrainingData();
         StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "
-                + NumberFormats.count(after.rest() + after.spam(), corpus.plain() ? "text" : "paragraph")
+                + NumberFormats.count(after.rest() + after.spam(), corpus.standalone() ? "text" : "paragraph")
                 + " (" + after.spam() + " spam)"
-                + (corpus.plain() ? "" : " in " + NumberFormats.count(tuning.articles(), "article"))
+                + (corpus.standalone() ? "" : " in " + NumberFormats.count(tuning.articles(), "article"))
                 + (units.name().equals("site") ? " from " + NumberFormats.count(units.all(), "site") : "")
                 + (excluded ? "\nexcluded  " + Figures.trainedOn("the model", corpus, evaluation.leaked()) : "")
                 + "\ntarget    " + target(tuning.goal()) + "\n\n");

@@ -116,12 +116,12 @@ final class ClassFolders {
         byte[] bytes;
         try (InputStream raw = DataFile.open(file);
                 InputStream in = Decompression.open(raw, file.toString(), Decompression.USUAL_RATIO)) {
-            bytes = in.readNBytes((int) Math.min(options.largest(), Integer.MAX_VALUE - 8));
+            bytes = in.readNBytes((int) Math.min(options.largestRecord(), Integer.MAX_VALUE - 8));
             if (in.read() >= 0) {
-                throw new MalformedDataException(0, RecordOptions.tooLarge(options.largest()));
+                throw new MalformedDataException(0, RecordOptions.tooLarge(options.largestRecord()));
             }
         }
-        String text = ParagraphSplitter.trim(options.markup().apply(decoder.apply(file, bytes)));
+        String text = ParagraphSplitter.trim(options.textConverter().apply(decoder.apply(file, bytes)));
         if (text.isEmpty() && options.strict()) {
             throw new MalformedDataException(0, "a blank text", "one text per file");
         } else if (text.isEmpty()) {

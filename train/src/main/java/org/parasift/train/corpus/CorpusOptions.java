@@ -11,20 +11,20 @@ import java.util.function.UnaryOperator;
  * @param encoding the charset, or empty for UTF-8 or that of a byte order mark
  * @param lenient whether to replace malformed bytes and skip malformed records
  * @param strict whether to reject rows without a text or label instead of skipping them
- * @param json whether the file is JSON, or empty to detect the format
+ * @param isJson whether the file is JSON, or empty to detect the format
  * @param naIsLabel whether {@code NA}, {@code NaN}, {@code null} and similar values are labels rather than missing
- * @param largest the maximum record size in bytes
- * @param markup extracts the text from HTML, and returns any other string unchanged
+ * @param largestRecord the maximum record size in bytes
+ * @param textConverter converts each text as it is read; see {@link #withTextConverter}
  */
 public record CorpusOptions(
         CsvColumns columns,
         Optional<Charset> encoding,
         boolean lenient,
         boolean strict,
-        Optional<Boolean> json,
+        Optional<Boolean> isJson,
         boolean naIsLabel,
-        long largest,
-        UnaryOperator<String> markup) {
+        long largestRecord,
+        UnaryOperator<String> textConverter) {
     /**
      * Returns the default options: the format is detected, the charset is UTF-8, malformed input is an error, rows
      * without a text or label are skipped, and HTML is not converted.
@@ -51,7 +51,8 @@ public record CorpusOptions(
      * @return a copy
      */
     public CorpusOptions withEncoding(Charset charset) {
-        return new CorpusOptions(columns, Optional.of(charset), lenient, strict, json, naIsLabel, largest, markup);
+        return new CorpusOptions(
+                columns, Optional.of(charset), lenient, strict, isJson, naIsLabel, largestRecord, textConverter);
     }
 
     /**
@@ -61,7 +62,7 @@ public record CorpusOptions(
      * @return a copy
      */
     public CorpusOptions withLenient(boolean isLenient) {
-        return new CorpusOptions(columns, encoding, isLenient, strict, json, naIsLabel, largest, markup);
+        return new CorpusOptions(columns, encoding, isLenient, strict, isJson, naIsLabel, largestRecord, textConverter);
     }
 
     /**
@@ -71,7 +72,7 @@ public record CorpusOptions(
      * @return a copy
      */
     public CorpusOptions withStrict(boolean isStrict) {
-        return new CorpusOptions(columns, encoding, lenient, isStrict, json, naIsLabel, largest, markup);
+        return new CorpusOptions(columns, encoding, lenient, isStrict, isJson, naIsLabel, largestRecord, textConverter);
     }
 
     /**
@@ -81,6 +82,37 @@ public record CorpusOptions(
      * @return a copy
      */
     public CorpusOptions withNaAsLabel(boolean isLabel) {
-        return new CorpusOptions(columns, encoding, lenient, strict, json, isLabel, largest, markup);
+        return new CorpusOptions(columns, encoding, lenient, strict, isJson, isLabel, largestRecord, textConverter);
+    }
+
+    /**
+     * Sets the format, instead of detecting it.
+     *
+     * @param json whether the data is JSON or JSON Lines rather than a table
+     * @return a copy
+     */
+    public CorpusOptions withJson(boolean json) {
+        return new CorpusOptions(
+                columns, encoding, lenient, strict, Optional.of(json), naIsLabel, largestRecord, textConverter);
+    }
+
+    /**
+     * Sets the size above which a record is malformed.
+     *
+     * @param bytes the maximum size of a record
+     * @return a copy
+     */
+    public CorpusOptions withLargestRecord(long bytes) {
+        return new CorpusOptions(columns, encoding, lenient, strict, isJson, naIsLabel, bytes, textConverter);
+    }
+
+    /**
+     * Sets how HTML becomes text. A text of a table or JSON file that the converter changes is reported as converted HTML.
+     *
+     * @param converter returns the text of HTML, and any other string unchanged
+     * @return a copy
+     */
+    public CorpusOptions withTextConverter(UnaryOperator<String> converter) {
+        return new CorpusOptions(columns, encoding, lenient, strict, isJson, naIsLabel, largestRecord, converter);
     }
 }

@@ -29,7 +29,8 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
 import org.parasift.train.internal.text.Hashes;
-import org.parasift.train.internal.wording.RewordedIOException;
+import org.parasift.train.internal.wording.CommandLineWording;
+import org.parasift.train.internal.wording.JavaWording;
 
 /**
  * Reads labelled data from a table, JSON, a fastText file, a Label Studio export or a folder. Files may be compressed.
@@ -148,7 +149,10 @@ public final class CorpusReader {
             notices.addAll(rows.notices);
             return rows;
         } catch (IOException e) {
-            throw new RewordedIOException(IoMessages.of(name, e), e);
+            String message = IoMessages.of(name, e);
+            IOException reworded = new IOException(JavaWording.afterPlace(message), e);
+            CommandLineWording.attach(reworded, message);
+            throw reworded;
         }
     }
 
@@ -163,10 +167,10 @@ public final class CorpusReader {
 
     private Corpus corpus(String name, String file, boolean plain, List<Article> articles, List<Example> examples) {
         LabelSpellings labels = LabelSpellings.commonest(
-                examples.stream().filter(Example::counts).map(Example::label));
+                examples.stream().filter(Example::isCounted).map(Example::label));
         LabelSpellings kinds = LabelSpellings.commonest(examples.stream().map(Example::kind));
         List<Example> ofKinds = examples.stream()
-                .map(row -> row.labelled(row.label(), kinds.of(row.kind()), row.sure()))
+                .map(row -> row.withLabel(row.label(), kinds.of(row.kind()), row.sure()))
                 .toList();
         Corpus corpus = new Corpus(name, file, plain, articles, ofKinds, hashes, replaced);
         if (kind == LabelledRows.Kind.MULTI_LABEL) {

@@ -25,10 +25,9 @@ final class DataFile {
             return Files.newInputStream(file);
         } catch (NoSuchFileException e) {
             String likely = Suggestion.question(Suggestion.of(file)).strip();
-            InputException missing = likely.isEmpty()
-                    ? new InputException(file.toString(), 0, "no such file", "a file that exists")
-                    : new InputException(file.toString(), 0, "no such file (" + likely + ")");
-            throw missing.causedBy(e);
+            throw likely.isEmpty()
+                    ? new InputException(file.toString(), 0, "no such file", "a file that exists", e)
+                    : new InputException(file.toString(), 0, "no such file (" + likely + ")", e);
         }
     }
 }

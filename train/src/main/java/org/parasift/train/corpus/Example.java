@@ -139,7 +139,7 @@ public record Example(
      * @param otherSure the certainty
      * @return the copy
      */
-    public Example labelled(String otherLabel, String otherKind, Sure otherSure) {
+    public Example withLabel(String otherLabel, String otherKind, Sure otherSure) {
         boolean same = label.equals(otherLabel) && kind.equals(otherKind) && sure == otherSure;
         return same ? this : new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line, metadata);
     }
@@ -150,7 +150,7 @@ public record Example(
      * @param other the metadata
      * @return the copy
      */
-    public Example with(Metadata other) {
+    public Example withMetadata(Metadata other) {
         return new Example(article, paragraph, label, kind, sure, site, line, other);
     }
 
@@ -160,7 +160,7 @@ public record Example(
      * @param otherSite the site
      * @return the copy
      */
-    public Example at(String otherSite) {
+    public Example withSite(String otherSite) {
         return new Example(article, paragraph, label, kind, sure, otherSite, line, metadata);
     }
 
@@ -170,7 +170,7 @@ public record Example(
      * @param other the article, which must have this paragraph
      * @return the copy
      */
-    public Example in(Article other) {
+    public Example withArticle(Article other) {
         return new Example(other, paragraph, label, kind, sure, site, line, metadata);
     }
 
@@ -185,8 +185,8 @@ public record Example(
                 .collect(Collectors.groupingBy(row -> row.article().id(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** {@return whether this row is trained on and scored} */
-    public boolean counts() {
+    /** {@return whether this row is trained on and scored, as it is unless it is marked {@link Sure#NO}} */
+    public boolean isCounted() {
         return sure != Sure.NO;
     }
 

@@ -1,6 +1,8 @@
 package org.parasift.train.corpus;
 
+import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.data.MalformedDataException;
+import org.parasift.train.internal.wording.CommandLineWording;
 import org.parasift.train.internal.wording.JavaWording;
 
 /**
@@ -15,9 +17,6 @@ public final class InputException extends RuntimeException {
 
     /** The 1-based line, or 0. */
     private final long line;
-
-    /** The message before it is reworded for Java. */
-    private final String commandLineMessage;
 
     /**
      * Creates an exception for an unexpected value.
@@ -39,10 +38,35 @@ public final class InputException extends RuntimeException {
      * @param problem the message without the file and line
      */
     public InputException(String file, long line, String problem) {
-        super(place(file, line) + JavaWording.of(problem));
+        this(file, line, problem, (Throwable) null);
+    }
+
+    /**
+     * Creates an exception for an unexpected value, with a cause.
+     *
+     * @param file the file, as the user named it
+     * @param line the 1-based line, or 0 if unknown
+     * @param value what was found
+     * @param expected what was expected
+     * @param cause the failure behind this one
+     */
+    public InputException(String file, long line, String value, String expected, Throwable cause) {
+        this(file, line, value + " (expected " + expected + ")", cause);
+    }
+
+    /**
+     * Creates an exception from a complete description, with a cause.
+     *
+     * @param file the file, as the user named it
+     * @param line the 1-based line, or 0 if unknown
+     * @param problem the message without the file and line
+     * @param cause the failure behind this one, or null
+     */
+    public InputException(String file, long line, String problem, @Nullable Throwable cause) {
+        super(place(file, line) + JavaWording.of(problem), cause);
         this.file = file;
         this.line = line;
-        this.commandLineMessage = place(file, line) + problem;
+        CommandLineWording.attach(this, place(file, line) + problem);
     }
 
     private static String place(String file, long line) {
@@ -51,7 +75,7 @@ public final class InputException extends RuntimeException {
 
     /** Adds the file name to a reader's exception. */
     static InputException in(String file, MalformedDataException found) {
-        return new InputException(file, found.line(), String.valueOf(found.getMessage())).causedBy(found);
+        return new InputException(file, found.line(), String.valueOf(found.getMessage()), found);
     }
 
     /** {@return the file, as the user named it} */
@@ -62,21 +86,5 @@ public final class InputException extends RuntimeException {
     /** {@return the 1-based line, or 0 if unknown} */
     public long line() {
         return line;
-    }
-
-    /** {@return the message with the options of the {@code parasift} command in place of Java's methods} */
-    public String commandLineMessage() {
-        return commandLineMessage;
-    }
-
-    /**
-     * Sets the cause.
-     *
-     * @param cause the failure behind this one
-     * @return this exception
-     */
-    public InputException causedBy(Throwable cause) {
-        initCause(cause);
-        return this;
     }
 }

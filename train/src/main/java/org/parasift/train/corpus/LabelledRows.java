@@ -108,12 +108,12 @@ final class LabelledRows {
                 new FieldNames(fields, kind != Kind.LABELS_ONLY),
                 options.encoding(),
                 options.lenient(),
-                options.largest(),
-                options.markup(),
+                options.largestRecord(),
+                options.textConverter(),
                 false,
                 false,
                 1);
-        try (DataReader reader = DataReaders.open(in, how, options.json())) {
+        try (DataReader reader = DataReaders.open(in, how, options.isJson())) {
             all.read(reader);
             all.replaced = reader.replaced();
             all.notices.addAll(reader.notices());

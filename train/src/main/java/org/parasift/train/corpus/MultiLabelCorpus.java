@@ -92,7 +92,7 @@ public final class MultiLabelCorpus {
         if (separator.isEmpty()) {
             throw new IllegalArgumentException("the label separator is empty");
         }
-        if (!texts.plain()) {
+        if (!texts.standalone()) {
             throw new InputException(
                     texts.file(),
                     0,

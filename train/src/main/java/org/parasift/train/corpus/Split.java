@@ -49,7 +49,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
      * @return the folds
      */
     public static Split of(Corpus corpus, long seed) {
-        return corpus.plain() ? byText(corpus, FOLDS, seed) : byArticle(corpus, seed);
+        return corpus.standalone() ? byText(corpus, FOLDS, seed) : byArticle(corpus, seed);
     }
 
     /**

@@ -163,8 +163,9 @@ public record Evaluation(
     private static Optional<Decided> decided(
             List<Prediction> predictions, Scores scores, DecisionPolicy policy, Intervals intervals) {
         List<String> labels = scores.labels();
-        List<Prediction> decided =
-                predictions.stream().map(row -> row.decided(labels, policy)).toList();
+        List<Prediction> decided = predictions.stream()
+                .map(row -> row.withDecidedLabel(labels, policy))
+                .toList();
         return Decisions.of(labels, predictions, policy)
                 .map(counts -> new Decided(
                         policy,

@@ -18,19 +18,19 @@ import org.parasift.train.corpus.Example;
  * @param example the row, with its actual label
  * @param label the predicted label
  * @param probabilities the probability of each label, in the order of the evaluation's labels
- * @param mildest the mildest decision that the rules allow
- * @param harshest the harshest decision that the rules allow
+ * @param mildestAllowed the mildest decision that the rules allow at any threshold, usually {@link Decision#KEEP}
+ * @param harshestAllowed the harshest decision that the rules allow: {@link Decision#DROP} unless one protects the row
  */
 public record Prediction(
-        Example example, String label, List<Double> probabilities, Decision mildest, Decision harshest) {
+        Example example, String label, List<Double> probabilities, Decision mildestAllowed, Decision harshestAllowed) {
     /**
      * Copies the probabilities.
      *
      * @param example the row
      * @param label the predicted label
      * @param probabilities the probability of each label
-     * @param mildest the mildest decision that the rules allow
-     * @param harshest the harshest decision that the rules allow
+     * @param mildestAllowed the mildest decision that the rules allow
+     * @param harshestAllowed the harshest decision that the rules allow
      */
     public Prediction {
         Objects.requireNonNull(label, "label");
@@ -118,22 +118,6 @@ public record Prediction(
         return !label.equals(example.label());
     }
 
-    /** {@return whether the row can be dropped, which is false if a decision rule protects it} */
-    public boolean droppable() {
-        return harshest == Decision.DROP;
-    }
-
-    /**
-     * Returns a copy with another output, such as a calibrated one, under the same rules.
-     *
-     * @param otherLabel the predicted label
-     * @param otherProbabilities the probability of each label
-     * @return the copy
-     */
-    public Prediction with(String otherLabel, List<Double> otherProbabilities) {
-        return new Prediction(example, otherLabel, otherProbabilities, mildest, harshest);
-    }
-
     /**
      * Applies thresholds and rules. With the classifier's own thresholds, the result is exactly what cleaning does.
      *
@@ -144,7 +128,9 @@ public record Prediction(
     public Decision decision(List<String> labels, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());
         Decision decision = drop < 0 ? Decision.KEEP : policy.decide(probabilities.get(drop));
-        return decision.compareTo(mildest) < 0 ? mildest : decision.compareTo(harshest) > 0 ? harshest : decision;
+        return decision.compareTo(mildestAllowed) < 0
+                ? mildestAllowed
+                : decision.compareTo(harshestAllowed) > 0 ? harshestAllowed : decision;
     }
 
     /**
@@ -154,12 +140,13 @@ public record Prediction(
      * @param policy the thresholds
      * @return a copy, or this prediction unless the labels are the policy's drop label and one other
      */
-    public Prediction decided(List<String> labels, DecisionPolicy policy) {
+    public Prediction withDecidedLabel(List<String> labels, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());
         if (labels.size() != 2 || drop < 0) {
             return this;
         }
-        return with(labels.get(decision(labels, policy) == Decision.DROP ? drop : 1 - drop), probabilities);
+        String decided = labels.get(decision(labels, policy) == Decision.DROP ? drop : 1 - drop);
+        return new Prediction(example, decided, probabilities, mildestAllowed, harshestAllowed);
     }
 
     /** Returns both labels and the start of the text, such as {@code predicted spam, actual on-topic: 'Read more'}. */

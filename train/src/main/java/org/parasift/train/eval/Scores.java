@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import org.parasift.classify.Decision;
 import org.parasift.train.internal.metrics.ConfusionMatrix;
 import org.parasift.train.internal.metrics.PredictionTable;
 import org.parasift.train.internal.metrics.WeightedMetrics;
@@ -125,7 +126,8 @@ public record Scores(
      */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed, Intervals intervals) {
         List<PredictionTable.Row> given = predictions.stream()
-                .map(row -> new PredictionTable.Row(row.example(), row.label(), row.probabilities(), row.droppable()))
+                .map(row -> new PredictionTable.Row(
+                        row.example(), row.label(), row.probabilities(), row.harshestAllowed() == Decision.DROP))
                 .toList();
         PredictionTable rows =
                 new PredictionTable(labels, given, row -> row.article().id());

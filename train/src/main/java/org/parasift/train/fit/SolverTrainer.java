@@ -48,7 +48,7 @@ public final class SolverTrainer implements Trainer<Label> {
      *
      * @param solver the solver and its settings
      * @param seed the random seed
-     * @throws IllegalArgumentException if the solver is a {@link TrainerSpec.Configured}
+     * @throws IllegalArgumentException if the solver is a {@link TrainerSpec.Tribuo}
      */
     public SolverTrainer(TrainerSpec solver, long seed) {
         this.solver = solver.toString();

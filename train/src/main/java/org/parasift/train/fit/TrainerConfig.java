@@ -226,7 +226,7 @@ public final class TrainerConfig {
                 messages.add(line);
             }
         }
-        return new InputException(source, 0, action + ": " + String.join(": ", messages), expected).causedBy(cause);
+        return new InputException(source, 0, action + ": " + String.join(": ", messages), expected, cause);
     }
 
     private static InputException invalid(Path file, String found, String expected) {

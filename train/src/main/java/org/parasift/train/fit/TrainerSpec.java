@@ -100,11 +100,12 @@ public sealed interface TrainerSpec {
     }
 
     /**
-     * Any Tribuo trainer, with the seed of its own configuration. {@link #parse} cannot read its {@code toString}.
+     * Any Tribuo trainer, as an alternative to the built-in solvers. It uses the seed of its own configuration.
+     * {@link #parse} cannot read its {@code toString}.
      *
      * @param config the trainer
      */
-    record Configured(TrainerConfig config) implements TrainerSpec {
+    record Tribuo(TrainerConfig config) implements TrainerSpec {
         @Override
         public String toString() {
             return config.toString();

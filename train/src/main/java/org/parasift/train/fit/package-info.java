@@ -3,7 +3,7 @@
  *
  * <pre>{@code
  * TrainerSpec svm = TrainerSpec.parse("liblinear(loss=svm,cost=0.3)");
- * TrainerSpec forest = new TrainerSpec.Configured(TrainerConfig.read(Path.of("random-forest.xml")));
+ * TrainerConfig forest = TrainerConfig.read(Path.of("random-forest.xml")); // for trainer(forest)
  * TrainingResult result = Training.of(Path.of("articles.csv")).trainer(svm).run();
  * }</pre>
  *

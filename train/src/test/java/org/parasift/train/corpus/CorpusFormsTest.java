@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** The same rows in other forms: JSON, packed, in other character sets. */
 class CorpusFormsTest {
@@ -30,7 +31,7 @@ class CorpusFormsTest {
     @MethodSource("forms")
     void otherFormsOfTheSameRowsAreTheSame(String name, byte[] file) throws IOException {
         Corpus corpus = CorpusReader.readCsv(Files.write(folder.resolve("data"), file), CsvColumns.USUAL);
-        assertThat(corpus.plain()).isFalse();
+        assertThat(corpus.standalone()).isFalse();
         assertThat(corpus.articles()).extracting(Article::id).containsExactly("x", "y");
         assertThat(CorpusReaderTest.texts(corpus.examples())).containsExactly("caf\u00E9, she said", "two", "three");
         assertThat(corpus.labels()).containsExactly("a", "b");
@@ -64,7 +65,7 @@ class CorpusFormsTest {
                 {"text":"two","article":"x","paragraph":2,"label":"b"}
                 """);
         assertThat(corpus.articles().get(0).text()).isEqualTo("one\ntwo");
-        assertThat(corpus.notices().skipped()).containsExactly(Map.entry("a blank text", 1L));
+        assertThat(ReadLog.of(corpus.warnings()).skipped()).containsExactly(Map.entry("a blank text", 1L));
     }
 
     @Test
@@ -83,7 +84,7 @@ class CorpusFormsTest {
                 {"category":["b"]}
                 {"text":"two","category":["b"]}
                 """);
-        assertThat(corpus.notices().lines())
+        assertThat(ReadLog.of(corpus.warnings()).lines())
                 .anyMatch(line -> line.endsWith(": the label is read from 'category' (see" + " --label-column)"));
         assertThat(CorpusReaderTest.texts(corpus.examples())).containsExactly("one", "two");
         assertThat(corpus.labels()).containsExactly("a", "b");

@@ -21,6 +21,7 @@ import org.parasift.io.internal.data.TextDecoder;
 import org.parasift.text.Article;
 import org.parasift.train.internal.data.CorpusChecks;
 import org.parasift.train.internal.wording.JavaWording;
+import org.parasift.train.internal.wording.ReadLog;
 
 public class CorpusReaderTest {
     public static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
@@ -32,10 +33,10 @@ public class CorpusReaderTest {
     void theSeedsAreFiveArticlesOf99Paragraphs() throws IOException {
         Corpus seeds = CorpusReader.readSeeds(SEEDS);
         assertThat(seeds.articles()).hasSize(5);
-        assertThat(seeds.examples()).hasSize(99).allMatch(Example::counts);
+        assertThat(seeds.examples()).hasSize(99).allMatch(Example::isCounted);
         assertThat(seeds.labels()).containsExactly("on-topic", "spam");
-        assertThat(seeds.plain()).isFalse();
-        assertThat(seeds.hashes()).hasSize(6).containsKey("labels.csv");
+        assertThat(seeds.standalone()).isFalse();
+        assertThat(seeds.sha256ByFile()).hasSize(6).containsKey("labels.csv");
         assertThat(seeds.counted().stream().filter(row -> row.label().equals("spam")))
                 .hasSize(24);
     }
@@ -73,7 +74,7 @@ public class CorpusReaderTest {
     @Test
     void withoutArticlesEveryRowIsATextOfItsOwn() throws IOException {
         Corpus corpus = csv("label,text\nWorld,\"one\ntwo\"\nSport,three\n");
-        assertThat(corpus.plain()).isTrue();
+        assertThat(corpus.standalone()).isTrue();
         assertThat(corpus.articles())
                 .hasSize(2)
                 .allMatch(article -> article.paragraphs().size() == 1);
@@ -262,7 +263,7 @@ public class CorpusReaderTest {
     @Test
     void articleOfOneParagraphIsFine() throws IOException {
         Corpus corpus = csv("article,paragraph,label,text\nx,0,a,one\ny,0,b,two\n");
-        assertThat(corpus.plain()).isFalse();
+        assertThat(corpus.standalone()).isFalse();
         assertThat(corpus.examples()).hasSize(2);
     }
 
@@ -318,7 +319,7 @@ public class CorpusReaderTest {
         Path file = write("label,text\na,one\n,two\nb, \nb,three\n");
         Corpus corpus = CorpusReader.readCsv(file, CsvColumns.USUAL);
         assertThat(texts(corpus.examples())).containsExactly("one", "three");
-        assertThat(corpus.notices().lines())
+        assertThat(ReadLog.of(corpus.warnings()).lines())
                 .containsExactly(
                         file + ":3: no label, skipped (--strict refuses such rows)",
                         file + ":4: a blank text, skipped (--strict refuses such rows)");
@@ -337,7 +338,7 @@ public class CorpusReaderTest {
 
     @Test
     void anIndexBeforeTheArticleNumbersRowsNotParagraphs() throws IOException {
-        assertThat(csv("index,article,label\n0,one,a\n1,two,b\n").plain()).isTrue();
+        assertThat(csv("index,article,label\n0,one,a\n1,two,b\n").standalone()).isTrue();
         assertThat(csv("article,index,label,text\nx,0E+00,a,one\nx,1.0,b,two\n").articles())
                 .hasSize(1);
     }
@@ -359,7 +360,8 @@ public class CorpusReaderTest {
         Corpus lenient =
                 CorpusReader.read(file, CorpusOptions.of(CsvColumns.USUAL).withLenient(true));
         assertThat(texts(lenient.examples())).containsExactly("one", "five");
-        assertThat(lenient.notices().skipped()).containsExactly(Map.entry("a record that cannot be read", 1L));
+        assertThat(ReadLog.of(lenient.warnings()).skipped())
+                .containsExactly(Map.entry("a record that cannot be read", 1L));
     }
 
     @Test
@@ -372,7 +374,7 @@ public class CorpusReaderTest {
     @Test
     void paragraphsOfAnArticleAreJoinedUnderOtherNamesToo() throws IOException {
         Corpus corpus = csv("doc_id,para_id,label,text\nx,1,a,one\nx,2,b,two\ny,1,a,three\n");
-        assertThat(corpus.plain()).isFalse();
+        assertThat(corpus.standalone()).isFalse();
         assertThat(corpus.articles().get(0).text()).isEqualTo("one\ntwo");
         Corpus inOrder = CorpusReader.readCsv(
                 write("doc_id,label,text\nx,a,one\nx,,two\ny,b,three\n"),

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.train.internal.data.CommandLineMessage;
 
 /** The readers advise a program of Java's methods, and the advice works. */
 class JavaMessagesTest {
@@ -23,7 +24,7 @@ class JavaMessagesTest {
         Path file = write("text,label,sure\nA late goal,sport,perhaps\n");
         InputException failure = catchThrowableOfType(InputException.class, () -> CorpusReader.read(file, DEFAULTS));
         assertThat(failure).hasMessageEndingWith("see CsvColumns.withSure)");
-        assertThat(failure.commandLineMessage()).endsWith("see --sure-column)");
+        assertThat(CommandLineMessage.of(failure)).endsWith("see --sure-column)");
         assertThat(CorpusReader.readCsv(file, CsvColumns.USUAL.withSure("")).counted())
                 .hasSize(1);
     }
@@ -31,6 +32,25 @@ class JavaMessagesTest {
     @Test
     void aFileNameIsNotReworded() {
         assertThat(new InputException("a--lenient.csv", 2, "x", "y")).hasMessage("a--lenient.csv:2: x (expected y)");
+    }
+
+    @Test
+    void aWarningKeepsTheFileName() throws IOException {
+        Path file = Files.writeString(folder.resolve("a --lenient b.csv"), "text,label\nA goal,sport\nShares,\n");
+        assertThat(CorpusReader.read(file, DEFAULTS).warnings())
+                .singleElement()
+                .asString()
+                .startsWith(file + ":3: ")
+                .doesNotContain("--strict");
+    }
+
+    @Test
+    void aLargeRecordSuggestsTheMethodThatSetsTheLimit() throws IOException {
+        Path file = write("text,label\n" + "word ".repeat(100) + ",sport\n");
+        assertThatThrownBy(() -> CorpusReader.read(file, DEFAULTS.withLargestRecord(100)))
+                .hasMessageContaining("see CorpusOptions.withLargestRecord");
+        assertThat(CorpusReader.read(file, DEFAULTS.withLargestRecord(1000)).counted())
+                .hasSize(1);
     }
 
     @Test

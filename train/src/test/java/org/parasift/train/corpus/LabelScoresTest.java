@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** Labels that are written as a dictionary of scores. */
 class LabelScoresTest {
@@ -55,7 +56,7 @@ class LabelScoresTest {
     void theLabelWithAPositiveScoreApplies(String cell, String label) throws IOException {
         Corpus corpus = CorpusReader.read(csv(cell), "t.csv", USUAL);
         assertThat(corpus.labels()).containsExactly(label);
-        assertThat(corpus.notices().lines()).isEmpty();
+        assertThat(ReadLog.of(corpus.warnings()).lines()).isEmpty();
         assertThat(labelSets(multi(csv(cell)))).containsExactly(List.of(label));
     }
 
@@ -117,12 +118,12 @@ class LabelScoresTest {
         String[] cells = {"{'a': 0.2, 'b': 0.7}", "{'a': 0.4, 'b': 0.3, 'c': 0.3}"};
         Corpus corpus = CorpusReader.read(csv(cells), "t.csv", USUAL);
         assertThat(corpus.counted()).map(Example::label).containsExactly("b", "a");
-        assertThat(corpus.notices().lines())
+        assertThat(ReadLog.of(corpus.warnings()).lines())
                 .startsWith(
                         "t.csv:2, t.csv:3: a dictionary of fractional scores, read as the label with the highest one");
         MultiLabelCorpus several = multi(csv(cells));
         assertThat(labelSets(several)).containsExactly(List.of("b"), List.of());
-        assertThat(several.texts().notices().lines())
+        assertThat(ReadLog.of(several.texts().warnings()).lines())
                 .contains("t.csv:2, t.csv:3: a dictionary of fractional scores, read as the labels with at least 0.5");
     }
 
@@ -140,7 +141,7 @@ class LabelScoresTest {
         String[] cells = {"a", "{'a': 0, 'b': 0}"};
         Corpus corpus = CorpusReader.read(csv(cells), "t.csv", USUAL);
         assertThat(corpus.counted()).hasSize(1);
-        assertThat(corpus.notices().lines())
+        assertThat(ReadLog.of(corpus.warnings()).lines())
                 .singleElement()
                 .asString()
                 .startsWith("t.csv:3: a dictionary of scores in which no label applies, skipped (--multi-label");
@@ -161,7 +162,7 @@ class LabelScoresTest {
     void onlyNullsMeanThatTheLabelsAreUnknown() throws IOException {
         MultiLabelCorpus corpus = multi(csv("a", "{'a': None, 'b': None}"));
         assertThat(corpus.size()).isEqualTo(1);
-        assertThat(corpus.texts().notices().skipped()).containsEntry("no label", 1L);
+        assertThat(ReadLog.of(corpus.texts().warnings()).skipped()).containsEntry("no label", 1L);
     }
 
     @ParameterizedTest
@@ -181,7 +182,7 @@ class LabelScoresTest {
         assertThatThrownBy(() -> multi(csv(cell))).hasMessage(message);
         Corpus lenient = CorpusReader.read(
                 csv(cell, "a"), "t.csv", CorpusOptions.of(CsvColumns.USUAL).withLenient(true));
-        assertThat(lenient.notices().skipped()).containsEntry("a record that cannot be read", 1L);
+        assertThat(ReadLog.of(lenient.warnings()).skipped()).containsEntry("a record that cannot be read", 1L);
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** What counts as one label however it is written, and what is none. */
 class LabelSpellingTest {
@@ -25,7 +26,9 @@ class LabelSpellingTest {
         assertThat(corpus.examples())
                 .extracting(Example::label)
                 .containsExactly("on-topic", "on-topic", "spam", "B-", "B", "B", "B");
-        assertThat(corpus.notices().lines()).hasSize(4).anyMatch(line -> line.endsWith("label 'SPAM', read as 'spam'"));
+        assertThat(ReadLog.of(corpus.warnings()).lines())
+                .hasSize(4)
+                .anyMatch(line -> line.endsWith("label 'SPAM', read as 'spam'"));
         assertThat(corpus.spelledLike(List.of("On-Topic", "SPAM")).labels())
                 .containsExactly("B", "B-", "On-Topic", "SPAM");
     }
@@ -55,7 +58,7 @@ class LabelSpellingTest {
     void whatStatisticsProgramsWriteForNothingIsNoLabel() throws IOException {
         Corpus corpus = corpus(folder, "label,text\na,one\nNA,two\nb,three\nNaN,four\n");
         assertThat(corpus.labels()).containsExactly("a", "b");
-        assertThat(corpus.notices().lines())
+        assertThat(ReadLog.of(corpus.warnings()).lines())
                 .hasSize(1)
                 .allMatch(line -> line.contains(":3, ") && line.contains("--na-is-label"));
     }
@@ -94,7 +97,7 @@ class LabelSpellingTest {
         }
         Corpus corpus = corpus(folder, csv.toString());
         assertThat(corpus.labels()).containsExactlyInAnyOrder(frequent, rare);
-        assertThat(corpus.notices().lines())
+        assertThat(ReadLog.of(corpus.warnings()).lines())
                 .hasSize(reported ? 1 : 0)
                 .allSatisfy(line -> assertThat(line).contains(":22", "'" + rare + "' resembles '" + frequent + "'"));
     }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.train.internal.wording.ReadLog;
 
 class MultiLabelCorpusTest {
     private static MultiLabelCorpus read(String name, String content, String separator) throws IOException {
@@ -66,14 +67,14 @@ class MultiLabelCorpusTest {
                 """, ";");
         assertThat(labelSets(corpus))
                 .containsExactly(List.of("a;b"), List.of(), List.of("NA", "x\\y"), List.of("c", "d"), List.of("NA"));
-        assertThat(corpus.texts().notices().skipped()).containsExactly(Map.entry("no label", 1L));
+        assertThat(ReadLog.of(corpus.texts().warnings()).skipped()).containsExactly(Map.entry("no label", 1L));
     }
 
     @Test
     void aBlankCellHasNoLabelAndIsReported() throws IOException {
         MultiLabelCorpus corpus = read("t.csv", "text,label\none,a;b\ntwo,\nthree,NaN\n", ";");
         assertThat(labelSets(corpus)).containsExactly(List.of("a", "b"), List.of());
-        assertThat(corpus.texts().notices().lines())
+        assertThat(ReadLog.of(corpus.texts().warnings()).lines())
                 .anyMatch(line -> line.startsWith("t.csv:3: no label"))
                 .anyMatch(line -> line.startsWith("t.csv:4: ") && line.contains("--na-is-label"));
     }
@@ -90,7 +91,7 @@ class MultiLabelCorpusTest {
                 read("t.csv", "text,label\none,money-fx;Trade\ntwo,trade\nthree,Money FX;trade;money-fx\n", ";");
         assertThat(corpus.labels()).containsExactly("money-fx", "trade");
         assertThat(corpus.labels(2)).containsExactly("money-fx", "trade");
-        assertThat(corpus.texts().notices().lines()).contains("t.csv:2: label 'Trade', read as 'trade'");
+        assertThat(ReadLog.of(corpus.texts().warnings()).lines()).contains("t.csv:2: label 'Trade', read as 'trade'");
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** Labelled data as fastText, Label Studio and scikit-learn store it. */
 class OtherToolsTest {
@@ -86,8 +87,9 @@ class OtherToolsTest {
                 "{'completions': [" + world + "}], 'data': {'$undefined$': 'Legacy'}}");
         assertThat(rows(corpus))
                 .containsExactly("world: Majority", "sport: Truth", "sport: Cancelled", "world: Legacy");
-        assertThat(corpus.notices().skipped()).containsEntry("no label", 2L);
-        assertThat(corpus.notices().lines()).contains("data:4: annotations disagree; a tie counts as no label");
+        assertThat(ReadLog.of(corpus.warnings()).skipped()).containsEntry("no label", 2L);
+        assertThat(ReadLog.of(corpus.warnings()).lines())
+                .contains("data:4: annotations disagree; a tie counts as no label");
     }
 
     @Test
@@ -133,9 +135,9 @@ class OtherToolsTest {
         write("set/README.txt", "About");
         Corpus corpus = CorpusReader.readCsv(folder.resolve("set"), CsvColumns.USUAL);
         assertThat(rows(corpus)).containsExactly("sport: A late goal", "world: Talks go on,\nhe said.");
-        assertThat(corpus.plain()).isTrue();
-        assertThat(corpus.hashes()).containsOnlyKeys("set");
-        assertThat(corpus.notices().skipped())
+        assertThat(corpus.standalone()).isTrue();
+        assertThat(corpus.sha256ByFile()).containsOnlyKeys("set");
+        assertThat(ReadLog.of(corpus.warnings()).skipped())
                 .isEqualTo(Map.of(
                         "a blank text", 1L, "not a text file", 1L, "a hidden, system or documentation file", 3L));
     }

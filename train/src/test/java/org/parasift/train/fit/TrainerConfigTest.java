@@ -40,7 +40,7 @@ class TrainerConfigTest {
         String text = Files.readString(PROJECT.resolve("train/configs").resolve(example));
         assertThat(text).contains(from);
         Path file = Files.writeString(folder.resolve("a, b " + example), text.replace(from, to));
-        return new TrainerSpec.Configured(TrainerConfig.read(file));
+        return new TrainerSpec.Tribuo(TrainerConfig.read(file));
     }
 
     @ParameterizedTest

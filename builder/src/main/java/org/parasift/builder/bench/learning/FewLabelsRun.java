@@ -102,9 +102,9 @@ public final class FewLabelsRun {
         } finally {
             Programs.delete(run.folder);
         }
-        TreeMap<String, String> hashes = new TreeMap<>(sections.hashes());
-        hashes.putAll(news.train().hashes());
-        hashes.putAll(news.test().hashes());
+        TreeMap<String, String> hashes = new TreeMap<>(sections.sha256ByFile());
+        hashes.putAll(news.train().sha256ByFile());
+        hashes.putAll(news.test().sha256ByFile());
         Table table = new Table(
                         "Accuracy by training rows per label",
                         "Mean and range of " + draws
@@ -150,8 +150,8 @@ public final class FewLabelsRun {
                 Article article = Article.of(
                         row.article().id(),
                         List.of(Preprocessing.UNCHANGED.of(row.metadata().title() + " " + row.text())));
-                rows.add(
-                        row.in(article).labelled(row.label().equals("other") ? row.kind() : row.label(), "", Sure.YES));
+                rows.add(row.withArticle(article)
+                        .withLabel(row.label().equals("other") ? row.kind() : row.label(), "", Sure.YES));
             }
         }
         return subset(topics, rows);
@@ -159,7 +159,7 @@ public final class FewLabelsRun {
 
     private static Corpus subset(Corpus corpus, List<Example> rows) {
         List<Article> articles = rows.stream().map(Example::article).toList();
-        return new Corpus(corpus.name(), corpus.file(), true, articles, rows, corpus.hashes(), 0);
+        return new Corpus(corpus.name(), corpus.file(), true, articles, rows, corpus.sha256ByFile(), 0);
     }
 
     /** Adds a row per system; {@code test} selects the test rows, given those that were not drawn. */

@@ -75,7 +75,7 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
                         rows)
                 .withChart("Spam F1, higher is better", "Spam F1", "Model", "Training");
         String input = unseen.articles().size() + " articles, " + splits + " random splits";
-        return new ScoreReport("learning-curve", "Learning curve", List.of(table), unseen.hashes(), input)
+        return new ScoreReport("learning-curve", "Learning curve", List.of(table), unseen.sha256ByFile(), input)
                 .withFinding(
                         "Spam F1 on held-out sites is %.3f without training. Fine-tuning gives %s.",
                         f1(base).getAverage(), String.join(", ", curve));

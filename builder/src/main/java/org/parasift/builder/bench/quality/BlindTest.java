@@ -28,7 +28,7 @@ public final class BlindTest {
             own.add(SpamScores.of(CleanedLine.removals(cleaner.anyTopic(), data.test()), SEED));
             rows.add(row(name, own.get(own.size() - 1)));
         });
-        List<Example> counted = data.test().stream().filter(Example::counts).toList();
+        List<Example> counted = data.test().stream().filter(Example::isCounted).toList();
         SpamScores.ofRules(counted, SEED).forEach((rule, scores) -> rows.add(row(rule, scores)));
         int articles = Example.byArticle(data.test()).size();
         Table table = new Table(

@@ -71,7 +71,7 @@ public record QualityRun(Path folder, LabelFiles labels, Path seeds, boolean qui
         if (Files.exists(pageFile)) {
             progress.accept("pages from other collections");
             Corpus pages = CorpusReader.readCsv(pageFile, CsvColumns.USUAL);
-            hashes.putAll(pages.hashes());
+            hashes.putAll(pages.sha256ByFile());
             tables.add(unseen.pages(pages));
         }
         if (ablation) {

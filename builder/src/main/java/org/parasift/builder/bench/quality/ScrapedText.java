@@ -109,7 +109,7 @@ public final class ScrapedText {
             List<Prediction> predictions = CleanedLine.removals(cleaner.anyTopic(), test);
             rows.add(row(name, SpamScores.of(predictions, SEED)));
         });
-        SpamScores.ofRules(test.stream().filter(Example::counts).toList(), SEED)
+        SpamScores.ofRules(test.stream().filter(Example::isCounted).toList(), SEED)
                 .forEach((rule, scores) -> rows.add(row(rule, scores)));
         String text = describe(test) + ", model-labelled. The model was not trained on these sites." + Table.BIAS_NOTE
                 + " Intervals are 95% intervals by article.";

@@ -34,7 +34,7 @@ record SpamScores(Scores scores, List<Prediction> predictions) {
     static Estimate dropped(List<Prediction> predictions, long seed) {
         List<Prediction> asSpam = predictions.stream()
                 .map(row -> new Prediction(
-                        row.example().labelled(NewsData.SPAM, "", Sure.YES), row.label(), row.probabilities()))
+                        row.example().withLabel(NewsData.SPAM, "", Sure.YES), row.label(), row.probabilities()))
                 .toList();
         return of(asSpam, seed).accuracy();
     }

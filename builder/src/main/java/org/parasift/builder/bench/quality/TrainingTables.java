@@ -41,7 +41,7 @@ record TrainingTables(Path folder, LabelFiles labels, ParagraphClassifier classi
         NewsData data = NewsDataReader.read(folder, labels);
         hashes.putAll(data.hashes());
         Map<String, List<Example>> articles = data.labelled().stream()
-                .filter(Example::counts)
+                .filter(Example::isCounted)
                 .collect(Collectors.groupingBy(row -> row.article().id()));
         Map<String, List<Prediction>> sets = new LinkedHashMap<>();
         fileByArticle().forEach((id, file) -> {

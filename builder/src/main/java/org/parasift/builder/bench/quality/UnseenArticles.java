@@ -67,7 +67,7 @@ public record UnseenArticles(Map<String, List<Example>> sets, SplicingPool pool,
     private static List<Example> labelled(Path file, int limit, Map<String, String> hashes) throws IOException {
         Corpus corpus = CorpusReader.readCsv(file, CsvColumns.USUAL);
         CorpusChecks.requireLabels(corpus, NewsData.LABELS, "the built-in model", "");
-        hashes.putAll(corpus.hashes());
+        hashes.putAll(corpus.sha256ByFile());
         Set<String> copies = Set.copyOf(TrainedOn.leaked(ParagraphClassifier.builtIn(), corpus));
         List<Example> rows = corpus.without(copies).counted();
         if (rows.isEmpty()) {
@@ -122,7 +122,7 @@ public record UnseenArticles(Map<String, List<Example>> sets, SplicingPool pool,
 
     /** Returns the lines that a generator inserts into the articles of the pool. */
     List<Example> inserted(TestSplices generator, long seed) {
-        return generator.make(pool, seed).stream().filter(Example::counts).toList();
+        return generator.make(pool, seed).stream().filter(Example::isCounted).toList();
     }
 
     /** Classifies each set. A prediction is labelled spam if the line is dropped. */

@@ -60,8 +60,8 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
         SpamScores.ofRules(unseen, seed).forEach((rule, scores) -> rows.add(figures(rule, scores, "–")));
         SpamScores own = SpamScores.of(
                 Prediction.of(classifier, NewsData.LABELS, unseen).stream()
-                        .map(row ->
-                                row.decided(NewsData.LABELS, classifier.model().policy()))
+                        .map(row -> row.withDecidedLabel(
+                                NewsData.LABELS, classifier.model().policy()))
                         .toList(),
                 seed);
         rows.add(figures("Parasift", own, own.averagePrecision()));

@@ -203,8 +203,8 @@ public final class TopicRun {
         CsvColumns byTopic = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "subject");
         Corpus recent = CorpusReader.readCsv(data.resolve(RECENT), byTopic);
         Corpus older = CorpusReader.readCsv(data.resolve(OLDER), CsvColumns.USUAL);
-        hashes.putAll(recent.hashes());
-        hashes.putAll(older.hashes());
+        hashes.putAll(recent.sha256ByFile());
+        hashes.putAll(older.sha256ByFile());
         List<List<Object>> rows = new ArrayList<>();
         String geopolitics = TopicLabel.GEOPOLITICS.text();
         rows.add(row(classify(recent, row -> row.site().equals(geopolitics)), RECENT, geopolitics));

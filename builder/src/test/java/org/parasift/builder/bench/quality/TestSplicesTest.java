@@ -37,7 +37,7 @@ class TestSplicesTest {
                 switch (row.kind()) {
                     case "" -> {
                         assertThat(text).startsWith(host + " ");
-                        assertThat(row.counts()).isFalse();
+                        assertThat(row.isCounted()).isFalse();
                     }
                     case TestSplices.TITLE -> {
                         assertThat(text).isEqualTo("Title of " + host);
@@ -57,7 +57,7 @@ class TestSplicesTest {
                 }
                 boolean spam = TestSplices.KINDS.contains(row.kind());
                 assertThat(row.label()).isEqualTo(spam ? "spam" : "on-topic");
-                assertThat(row.counts()).isEqualTo(!row.kind().isEmpty());
+                assertThat(row.isCounted()).isEqualTo(!row.kind().isEmpty());
             }
         }
         Set<String> expected = new HashSet<>(TestSplices.KINDS);

@@ -229,8 +229,8 @@ public final class CompareCommand extends BaseCommand {
 
     private String text(Corpus corpus, PairedComparison comparison, Optional<StoryLoss> story, List<String> leftOut) {
         return "A         " + a + "\nB         " + b + "\ndata      " + corpus.name() + ": "
-                + NumberFormats.count(comparison.rows(), corpus.plain() ? "text" : "paragraph")
-                + (corpus.plain() ? "" : " in " + NumberFormats.count(comparison.articles(), "article"))
+                + NumberFormats.count(comparison.rows(), corpus.standalone() ? "text" : "paragraph")
+                + (corpus.standalone() ? "" : " in " + NumberFormats.count(comparison.articles(), "article"))
                 + independent(comparison)
                 + "\n"
                 + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn("either model", corpus, leftOut) + "\n")

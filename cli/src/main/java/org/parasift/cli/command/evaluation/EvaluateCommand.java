@@ -203,8 +203,8 @@ public final class EvaluateCommand extends BaseCommand {
     private static String heading(Model model, Corpus corpus, Evaluation evaluation) {
         int unsure = corpus.examples().size() - corpus.counted().size();
         return corpus.name() + ": "
-                + (corpus.plain() ? "" : NumberFormats.count(evaluation.articles(), "article") + ", ")
-                + NumberFormats.count(evaluation.scored(), corpus.plain() ? "text" : "paragraph")
+                + (corpus.standalone() ? "" : NumberFormats.count(evaluation.articles(), "article") + ", ")
+                + NumberFormats.count(evaluation.scored(), corpus.standalone() ? "text" : "paragraph")
                 + " scored"
                 + (unsure > 0 ? ", " + unsure + " unsure or unlabelled rows excluded" : "")
                 + leaks(model, corpus, evaluation)
@@ -226,7 +226,7 @@ public final class EvaluateCommand extends BaseCommand {
     }
 
     private static String leaks(Model model, Corpus corpus, Evaluation evaluation) {
-        if (evaluation.leaked().isEmpty() || (corpus.plain() && evaluation.onTrainingData())) {
+        if (evaluation.leaked().isEmpty() || (corpus.standalone() && evaluation.onTrainingData())) {
             return TrainedOn.files(model, corpus).isEmpty()
                     ? ""
                     : "\nwarning: the model was trained on these texts; the scores are optimistically biased."

@@ -35,12 +35,12 @@ final class RemovalPredictions {
                     Arrays.stream(indices).mapToDouble(row.probabilities()::get).sum());
             Example actual = row.example();
             converted.add(new Prediction(
-                    actual.labelled(removed.contains(actual.label()) ? REMOVED : KEPT, actual.kind(), actual.sure()),
+                    actual.withLabel(removed.contains(actual.label()) ? REMOVED : KEPT, actual.kind(), actual.sure()),
                     removed.contains(row.label()) ? REMOVED : KEPT,
                     List.of(1 - sum, sum),
                     // A prediction takes the effect of further labels for a rule, but the sum now includes it.
-                    removed.size() > 1 ? Decision.KEEP : row.mildest(),
-                    row.harshest()));
+                    removed.size() > 1 ? Decision.KEEP : row.mildestAllowed(),
+                    row.harshestAllowed()));
         }
         return converted;
     }

@@ -266,7 +266,7 @@ public final class TuneCommand extends BaseCommand {
         manifest.put("policy.articles", Integer.toString(tuning.articles()));
         manifest.put(
                 "policy.boundedBy", tuning.units().all() + " " + tuning.units().name() + "s");
-        corpus.hashes().forEach((file, hash) -> manifest.put("policy.data.sha256." + file, hash));
+        corpus.sha256ByFile().forEach((file, hash) -> manifest.put("policy.data.sha256." + file, hash));
         return manifest;
     }
 }

@@ -32,23 +32,23 @@ final class UnknownLabels {
         Notices notices = new Notices();
         List<Example> rows = new ArrayList<>();
         for (Example row : corpus.examples()) {
-            boolean unknown = row.counts() && !known.contains(row.label());
+            boolean unknown = row.isCounted() && !known.contains(row.label());
             if (unknown) {
                 String place = corpus.file() + ":" + row.line() + " " + MalformedDataException.quote(row.label());
                 notices.skip("a label that the model does not know", "; the scores leave out these errors", place);
                 console.counts().add(-1); // the row was counted as read
             }
-            rows.add(unknown ? row.labelled("", row.kind(), Sure.NO) : row);
+            rows.add(unknown ? row.withLabel("", row.kind(), Sure.NO) : row);
         }
         console.tell(notices, 0);
         return new Corpus(
                 corpus.name(),
                 corpus.file(),
-                corpus.plain(),
+                corpus.standalone(),
                 corpus.articles(),
                 rows,
-                corpus.hashes(),
+                corpus.sha256ByFile(),
                 corpus.replaced(),
-                corpus.notices());
+                corpus.warnings());
     }
 }

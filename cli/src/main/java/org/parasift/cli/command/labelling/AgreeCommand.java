@@ -173,9 +173,9 @@ public final class AgreeCommand extends BaseCommand {
             Sure sure = two && !(pair.isEqual() && pair.isSure()) ? Sure.NO : kept.sure();
             boolean accepted =
                     kept.metadata().accepted() && (!two || other.metadata().accepted());
-            rows.add(one.labelled(kept.label(), kind, sure)
-                    .with(one.metadata().accepted(accepted))
-                    .at(one.site().isEmpty() ? other.site() : one.site()));
+            rows.add(one.withLabel(kept.label(), kind, sure)
+                    .withMetadata(one.metadata().accepted(accepted))
+                    .withSite(one.site().isEmpty() ? other.site() : one.site()));
         }
         return rows;
     }

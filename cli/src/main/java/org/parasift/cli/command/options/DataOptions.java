@@ -32,6 +32,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.internal.data.CorpusChecks;
+import org.parasift.train.internal.wording.ReadLog;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -97,7 +98,7 @@ public final class DataOptions extends ReadingOptions {
         try {
             return CorpusChecks.trainable(corpus);
         } catch (InputException e) {
-            corpus.notices().lines().forEach(console::complain); // skipped rows may be the cause
+            ReadLog.of(corpus.warnings()).lines().forEach(console::complain); // skipped rows may be the cause
             throw e;
         }
     }
@@ -208,7 +209,7 @@ public final class DataOptions extends ReadingOptions {
 
     private static void report(Console console, Corpus corpus) {
         console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
-        console.tell(corpus.notices(), corpus.replaced());
+        console.tell(ReadLog.of(corpus.warnings()), corpus.replaced());
         CorpusChecks.suggestionWarning(corpus).ifPresent(warning -> console.complain(corpus.name() + ": " + warning));
     }
 }

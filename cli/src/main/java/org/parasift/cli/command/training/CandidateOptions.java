@@ -56,7 +56,7 @@ final class CandidateOptions {
         @Override
         public TrainerSpec convert(String value) {
             try {
-                return new TrainerSpec.Configured(TrainerConfig.read(Path.of(value)));
+                return new TrainerSpec.Tribuo(TrainerConfig.read(Path.of(value)));
             } catch (InputException | InvalidPathException e) {
                 throw new TypeConversionException(e.getMessage());
             }

@@ -43,7 +43,7 @@ record SavedModel(Outcome.SingleLabel outcome, TrainingOutput files, Path from, 
             // On a terminal, the details would scroll the result off the screen.
             boolean isBrief = Headline.isOnTerminal(console, resultOnStandardOutput);
             String summary = TrainingText.of(compared, files, from, toFile, isBrief);
-            String ending = outcome.corpus().plain() ? "" : ownLabels(compared);
+            String ending = outcome.corpus().standalone() ? "" : ownLabels(compared);
             console.describe(Headline.withMethod(summary, outcome.reason()) + ending + next, resultOnStandardOutput);
         } else if (outcome instanceof Outcome.FromScratch compared) {
             String summary = TrainingText.details(compared, files, from, toFile)

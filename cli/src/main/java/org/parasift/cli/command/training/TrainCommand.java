@@ -272,7 +272,7 @@ public final class TrainCommand extends BaseCommand {
             exitCode = ExitCode.BAD_INPUT;
             return;
         }
-        List<String> reading = columns.forFilesLike(from, !outcome.corpus().plain());
+        List<String> reading = columns.forFilesLike(from, !outcome.corpus().standalone());
         TrainingOutput files = outcome.save(to, console.readers());
         if (outcome instanceof Outcome.MultiLabel run) {
             multiLabel.print(console, run, files, encoder, reading, toFile);

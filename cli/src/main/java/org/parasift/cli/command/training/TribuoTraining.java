@@ -31,7 +31,7 @@ final class TribuoTraining {
     private static String summary(Outcome.Tribuo outcome, TrainingOutput files, Path from) {
         Corpus corpus = outcome.corpus();
         StringBuilder text = new StringBuilder("data      " + from + ": "
-                + NumberFormats.count(corpus.counted().size(), corpus.plain() ? "text" : "paragraph") + "; labels "
+                + NumberFormats.count(corpus.counted().size(), corpus.standalone() ? "text" : "paragraph") + "; labels "
                 + String.join(", ", corpus.labels()) + "\n"
                 + "trainer   " + outcome.trainer() + ", run by Tribuo\n"
                 + TrainingText.heldOut(outcome.split())

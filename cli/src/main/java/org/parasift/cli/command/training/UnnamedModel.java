@@ -86,7 +86,7 @@ public final class UnnamedModel {
         require(entries -> entries.getOrDefault("data.labels", labels).equals(labels));
         requireHashes(
                 key -> key.startsWith(HASH) && !key.startsWith(HASH_OF_BASE),
-                Set.copyOf(corpus.hashes().values()));
+                Set.copyOf(corpus.sha256ByFile().values()));
     }
 
     /** Throws unless the manifest has exactly these hashes under the selected keys. */

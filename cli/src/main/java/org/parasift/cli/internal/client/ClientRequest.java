@@ -93,7 +93,7 @@ public record ClientRequest(
             }
             return source.text();
         } catch (MalformedDataException e) {
-            throw new InputException(id, e.line(), String.valueOf(e.getMessage())).causedBy(e);
+            throw new InputException(id, e.line(), String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -22,6 +22,7 @@ import org.parasift.io.internal.data.Field;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.data.CommandLineMessage;
 import org.parasift.train.internal.data.LabelledReader;
 import org.parasift.train.internal.data.TrainingColumns;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,8 +67,8 @@ public final class LabelledInput {
                 InputFiles.shown(name),
                 () -> piped ? new ByteArrayInputStream(held) : Files.newInputStream(file),
                 options.encoding(),
-                options.json(),
-                options.largest());
+                options.isJson(),
+                options.largestRecord());
     }
 
     /** Reads the data for another purpose than training, with the columns that a model's manifest lists, if any. */
@@ -115,7 +116,7 @@ public final class LabelledInput {
             advice.add("Check the columns in this command, and run it:");
             advice.add("  parasift " + ShellWords.line(commandWith(guess.best())));
         }
-        String message = failure.commandLineMessage();
+        String message = CommandLineMessage.of(failure);
         boolean ambiguous = message.contains("(expected one; see --");
         return new AdviceException(ambiguous ? message : source.name() + ": " + guess.problem(), advice, failure);
     }
@@ -132,7 +133,7 @@ public final class LabelledInput {
 
     /** Mentions {@code --lenient} if a record is at fault and its message names no option of its own. */
     private RuntimeException withAdvice(InputException failure) {
-        String message = failure.commandLineMessage();
+        String message = CommandLineMessage.of(failure);
         return failure.line() == 0 || message.contains(" --") || options.lenient() || options.strict()
                 ? failure
                 : new AdviceException(

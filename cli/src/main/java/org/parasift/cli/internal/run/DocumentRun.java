@@ -26,6 +26,7 @@ import org.parasift.io.internal.write.Layout;
 import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.data.CommandLineMessage;
 
 /**
  * Reads and processes documents, and writes the results in input order, so the output is the same for any number of threads. Also
@@ -253,7 +254,7 @@ public final class DocumentRun {
         try {
             return new Done<>(document, document, work.apply(document));
         } catch (InputException e) {
-            reason = e.commandLineMessage();
+            reason = CommandLineMessage.of(e);
         } catch (OutOfMemoryError e) {
             // This record's memory is collectable by now, and the others may need less.
             int paragraphs = document instanceof InputDocument.Text text

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.math.weights.Calibration;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.solver.IsotonicRegression;
 import org.parasift.train.internal.solver.PlattScaling;
 
@@ -174,7 +175,7 @@ public record CalibrationChoice(
                 row.probabilities().stream().mapToDouble(Double::doubleValue).toArray();
         calibration.apply(probabilities);
         List<Double> calibrated = Arrays.stream(probabilities).boxed().toList();
-        return row.with(labels.get(calibrated.indexOf(Collections.max(calibrated))), calibrated);
+        return Predictions.withOutput(row, labels.get(calibrated.indexOf(Collections.max(calibrated))), calibrated);
     }
 
     private static double logLoss(List<List<Prediction>> folds, List<String> labels) {

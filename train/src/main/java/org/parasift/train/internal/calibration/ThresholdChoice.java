@@ -11,6 +11,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.internal.math.weights.LabelThresholds;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.eval.Predictions;
 import org.parasift.train.internal.tuning.LabelOptions;
 
 /**
@@ -46,11 +47,13 @@ public record ThresholdChoice(LabelThresholds thresholds, List<Prediction> predi
             LabelThresholds ofOthers = search.candidates.get(search.bestStep(fold));
             for (Prediction row : folds.get(fold)) {
                 // Text that a news model cannot read is always marked for review, and has no threshold.
-                boolean isUnreadable = row.mildest() == Decision.REVIEW && row.harshest() == Decision.REVIEW;
+                boolean isUnreadable =
+                        row.mildestAllowed() == Decision.REVIEW && row.harshestAllowed() == Decision.REVIEW;
                 predictions.add(
                         isUnreadable
                                 ? row
-                                : row.with(labels.get(ofOthers.select(probabilities(row))), row.probabilities()));
+                                : Predictions.withOutput(
+                                        row, labels.get(ofOthers.select(probabilities(row))), row.probabilities()));
             }
         }
         int best = search.bestStep(-1);

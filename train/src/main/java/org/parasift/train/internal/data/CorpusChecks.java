@@ -13,6 +13,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.text.SeveralLabels;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** Checks that a corpus suits the work that it was read for. */
 public final class CorpusChecks {
@@ -23,10 +24,11 @@ public final class CorpusChecks {
         rejectSeveralLabels(corpus, Set.of());
         List<String> labels = corpus.labels();
         if (labels.size() < 2) {
-            String otherwise = labels.size() == 1 && corpus.notices().skipped().containsKey("no label")
+            String otherwise = labels.size() == 1
+                            && ReadLog.of(corpus.warnings()).skipped().containsKey("no label")
                     ? "fill the empty cells with a second label, or see --multi-label and --label-column"
                     : "see --label-column";
-            String advice = labels.equals(List.of("spam")) && !corpus.plain()
+            String advice = labels.equals(List.of("spam")) && !corpus.standalone()
                     ? "also label the story paragraphs, as on-topic"
                     : otherwise;
             throw invalid(
@@ -59,7 +61,7 @@ public final class CorpusChecks {
 
     /** Throws {@link InputException} if the rows are standalone texts rather than paragraphs of articles. */
     public static void requireArticles(Corpus corpus) {
-        if (corpus.plain()) {
+        if (corpus.standalone()) {
             throw invalid(corpus, "standalone texts", "articles, with the columns article, paragraph, label and text");
         }
     }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.parasift.io.internal.columns.ColumnRequest;
 import org.parasift.io.internal.columns.SharedChoice;
@@ -19,6 +18,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.internal.wording.ReadLog;
 
 /**
  * A file or folder of labelled data, read as {@code parasift train} reads it without options. Reading throws {@link
@@ -28,15 +28,9 @@ import org.parasift.train.corpus.MultiLabelCorpus;
  * @param notes what the command prints about the columns and the rows, including the corpus's own notices
  */
 public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) {
-    private static final CorpusOptions DEFAULTS = new CorpusOptions(
-            CsvColumns.USUAL,
-            Optional.empty(),
-            false,
-            false,
-            Optional.empty(),
-            false,
-            ReadSettings.DEFAULT.largestRecord(),
-            HtmlText::ofValue);
+    private static final CorpusOptions DEFAULTS = CorpusOptions.of(CsvColumns.USUAL)
+            .withLargestRecord(ReadSettings.DEFAULT.largestRecord())
+            .withTextConverter(HtmlText::ofValue);
 
     /** Copies the notes. */
     public LabelledFile {
@@ -70,8 +64,8 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
                 data.toString(),
                 () -> Files.newInputStream(data),
                 DEFAULTS.encoding(),
-                DEFAULTS.json(),
-                DEFAULTS.largest());
+                DEFAULTS.isJson(),
+                DEFAULTS.largestRecord());
         SharedChoice choice = SharedChoice.of(
                 List.of(source), new ColumnRequest(TrainingColumns.byField(CsvColumns.USUAL), Set.of(), Map.of()));
         CorpusOptions options = TrainingColumns.replace(DEFAULTS, choice.changes());
@@ -83,15 +77,14 @@ public record LabelledFile<T>(T corpus, CsvColumns columns, List<String> notes) 
                     corpus, TrainingColumns.replace(options, reader.guessed()).columns(), notes);
         } catch (InputException failure) {
             throw reader.question()
-                    .map(guess ->
-                            new InputException(source.name(), 0, guess.finding(), guess.candidates()).causedBy(failure))
+                    .map(guess -> new InputException(source.name(), 0, guess.finding(), guess.candidates(), failure))
                     .orElse(failure);
         }
     }
 
     private LabelledFile<T> withNotesOn(Corpus texts) {
         List<String> all = new ArrayList<>(notes);
-        all.addAll(texts.notices().lines());
+        all.addAll(ReadLog.of(texts.warnings()).lines());
         CorpusChecks.suggestionWarning(texts).ifPresent(warning -> all.add(texts.name() + ": " + warning));
         return new LabelledFile<>(corpus, columns, all);
     }

@@ -28,13 +28,14 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
 
     /** Groups a corpus into units. If {@code sites} is false, results apply only to new articles from the same sites. */
     public static SamplingUnits of(Corpus corpus, boolean sites) {
-        int[] story = corpus.plain() ? Clusters.of(corpus.articles(), true) : ArticleGroups.byStory(corpus.articles());
+        int[] story =
+                corpus.standalone() ? Clusters.of(corpus.articles(), true) : ArticleGroups.byStory(corpus.articles());
         Set<String> named = corpus.examples().stream().map(Example::site).collect(Collectors.toSet());
         named.remove("");
         boolean bySite = sites && named.size() > 1;
         Map<String, Integer> unitOf = Clusters.byId(
                 corpus.articles(), bySite ? ArticleGroups.bySite(corpus.articles(), corpus.sites(), story) : story);
-        return new SamplingUnits(bySite ? "site" : corpus.plain() ? "text" : "article", unitOf);
+        return new SamplingUnits(bySite ? "site" : corpus.standalone() ? "text" : "article", unitOf);
     }
 
     /** Returns the number of a row's unit. */

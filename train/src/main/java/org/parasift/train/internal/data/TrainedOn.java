@@ -43,7 +43,7 @@ public final class TrainedOn {
      */
     public static List<String> leaked(ParagraphClassifier classifier, Corpus corpus) {
         Map<String, String> manifest = classifier.model().manifest();
-        if (corpus.plain()) {
+        if (corpus.standalone()) {
             return texts(manifest, corpus);
         }
         String sketches = manifest.get(SKETCHES);
@@ -73,7 +73,7 @@ public final class TrainedOn {
         List<String> texts = texts(manifest, corpus);
         boolean hasAllTexts =
                 !texts.isEmpty() && texts.size() == corpus.articles().size();
-        return corpus.hashes().entrySet().stream()
+        return corpus.sha256ByFile().entrySet().stream()
                 .filter(file -> hasAllTexts || known.contains(file.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -89,7 +89,7 @@ public final class TrainedOn {
                 .flatMapToLong(entry -> parse(entry.getValue()))
                 .sorted()
                 .toArray();
-        if (known.length == 0 || !corpus.plain()) {
+        if (known.length == 0 || !corpus.standalone()) {
             return List.of();
         }
         Predicate<Article> isKnown = text -> Arrays.binarySearch(known, hash(text)) >= 0;

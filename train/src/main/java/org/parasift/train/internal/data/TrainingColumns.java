@@ -69,9 +69,9 @@ public final class TrainingColumns {
                 options.encoding(),
                 options.lenient(),
                 options.strict(),
-                options.json(),
+                options.isJson(),
                 options.naIsLabel(),
-                options.largest(),
-                options.markup());
+                options.largestRecord(),
+                options.textConverter());
     }
 }

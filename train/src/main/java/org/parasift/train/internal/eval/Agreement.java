@@ -40,7 +40,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
     public record Pair(Example first, Example second) {
         /** Returns whether neither is marked as unsure. */
         public boolean isSure() {
-            return first.counts() && second.counts();
+            return first.isCounted() && second.isCounted();
         }
 
         /** Returns whether the labels match. */

@@ -24,12 +24,12 @@ public final class Predictions {
     /** Classifies rows like {@link Prediction#of}, but predicts {@code spam} exactly for the rows that cleaning drops. */
     public static List<Prediction> decisions(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
         return Prediction.of(classifier, labels, rows).stream()
-                .map(row -> row.decided(labels, classifier.model().policy()))
+                .map(row -> row.withDecidedLabel(labels, classifier.model().policy()))
                 .toList();
     }
 
     /**
-     * Returns a model's predictions with {@link Prediction#droppable} valid at lower thresholds too. The classifier
+     * Returns a model's predictions with {@link Prediction#harshestAllowed} valid at lower thresholds too. The classifier
      * reports a protective rule only if it changed the decision, so the rows are classified again with a threshold of
      * 0.
      */
@@ -41,8 +41,8 @@ public final class Predictions {
         for (Prediction row : predictions) {
             boolean dropped = row.decision(model.labels(), model.policy()) == Decision.DROP;
             Decision harshest =
-                    dropped ? Decision.DROP : atZero.get(merged.size()).harshest();
-            merged.add(new Prediction(row.example(), row.label(), row.probabilities(), row.mildest(), harshest));
+                    dropped ? Decision.DROP : atZero.get(merged.size()).harshestAllowed();
+            merged.add(new Prediction(row.example(), row.label(), row.probabilities(), row.mildestAllowed(), harshest));
         }
         return merged;
     }
@@ -85,8 +85,14 @@ public final class Predictions {
 
     static PredictionTable table(List<String> labels, List<Prediction> predictions, Function<Example, ?> unit) {
         List<PredictionTable.Row> rows = predictions.stream()
-                .map(row -> new PredictionTable.Row(row.example(), row.label(), row.probabilities(), row.droppable()))
+                .map(row -> new PredictionTable.Row(
+                        row.example(), row.label(), row.probabilities(), row.harshestAllowed() == Decision.DROP))
                 .toList();
         return new PredictionTable(labels, rows, unit);
+    }
+
+    /** Returns a prediction with another output, such as a calibrated one, under the same rules. */
+    public static Prediction withOutput(Prediction row, String label, List<Double> probabilities) {
+        return new Prediction(row.example(), label, probabilities, row.mildestAllowed(), row.harshestAllowed());
     }
 }

@@ -107,9 +107,9 @@ public final class FineTuner {
     /** Fits a model for storage, and reports each row that {@link #LEFT_OUT} counts. */
     public Model fit(Corpus corpus, Consumer<Example> leftOut) {
         List<Example> rows = standard(corpus.counted());
-        Model model = corpus.plain() ? fitTexts(rows, true, leftOut) : fit(rows, OptionalDouble.empty(), leftOut);
+        Model model = corpus.standalone() ? fitTexts(rows, true, leftOut) : fit(rows, OptionalDouble.empty(), leftOut);
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        corpus.hashes().forEach((file, hash) -> manifest.put(HASH + file, hash));
+        corpus.sha256ByFile().forEach((file, hash) -> manifest.put(HASH + file, hash));
         // The prefixes keep the base model's files and articles apart from new ones with the same names.
         base.manifest().forEach((key, value) -> {
             if (key.startsWith(HASH)) {
@@ -120,7 +120,7 @@ public final class FineTuner {
         });
         String inherited =
                 known.toString().lines().map(line -> "base/" + line + "\n").collect(Collectors.joining());
-        manifest.put(TrainedOn.SKETCHES, inherited + Sketches.of(corpus.plain() ? List.of() : corpus.articles()));
+        manifest.put(TrainedOn.SKETCHES, inherited + Sketches.of(corpus.standalone() ? List.of() : corpus.articles()));
         manifest.put("recipe", base.recipe().toString());
         manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
         return labels.named(ModelImpl.of(model)
@@ -151,7 +151,7 @@ public final class FineTuner {
     private List<Example> standard(List<Example> rows) {
         List<String> own = labels.names().named(base.labels());
         for (Example row : rows) {
-            if (row.counts() && !own.contains(row.label())) {
+            if (row.isCounted() && !own.contains(row.label())) {
                 throw new IllegalArgumentException("label " + MalformedDataException.quote(row.label()) + " in article "
                         + MalformedDataException.quote(row.article().id()) + " (expected " + String.join(" or ", own)
                         + "; for other names, use Training with dropLabels)");

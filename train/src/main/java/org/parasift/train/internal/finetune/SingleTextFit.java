@@ -129,7 +129,7 @@ final class SingleTextFit {
         int count = (int) Math.max(0, Math.min(sample.size(), spam / MOST_SPAM - story));
         return IntStream.range(0, count)
                 .mapToObj(i -> Example.ofText(SAMPLE, sample.get(i * sample.size() / count), "on-topic", "")
-                        .labelled("on-topic", SAMPLE, Sure.YES));
+                        .withLabel("on-topic", SAMPLE, Sure.YES));
     }
 
     /** Allows twice the 95th percentile, so that a few whole articles in the table do not extend the limit. */

@@ -53,7 +53,7 @@ final class TableArticles {
     private static List<Example> joined(String id, List<Example> parts) {
         Article article = Article.of(id, parts.stream().map(Example::text).toList());
         return IntStream.range(0, parts.size())
-                .filter(i -> parts.get(i).counts())
+                .filter(i -> parts.get(i).isCounted())
                 .mapToObj(i -> new Example(
                         article,
                         i,

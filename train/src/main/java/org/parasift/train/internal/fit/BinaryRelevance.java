@@ -102,12 +102,12 @@ public final class BinaryRelevance {
         for (String label : ownLabels) {
             positives[Collections.binarySearch(labels, label)].set(examples.size());
         }
-        examples.add(row.labelled(NO_YES.get(0), row.kind(), row.sure()));
+        examples.add(row.withLabel(NO_YES.get(0), row.kind(), row.sure()));
     }
 
     /** Returns whether a trainer gives linear models, which is required. */
     public static boolean supports(TrainerSpec trainer) {
-        return !(trainer instanceof TrainerSpec.Configured configured)
+        return !(trainer instanceof TrainerSpec.Tribuo configured)
                 || TribuoExport.isLinear(configured.config().prototype());
     }
 

@@ -52,7 +52,7 @@ public final class ExtractedRows {
      * solvers, and of Tribuo's linear SGD, LibLinear, naive Bayes and XGBoost tree trainers.
      */
     public static boolean canExport(TrainerSpec trainer) {
-        return !(trainer instanceof TrainerSpec.Configured configured)
+        return !(trainer instanceof TrainerSpec.Tribuo configured)
                 || TribuoExport.isLinear(configured.config().prototype())
                 || BoostedTrainer.supports(configured.config());
     }
@@ -64,7 +64,7 @@ public final class ExtractedRows {
 
     /** Trains on all rows. Throws {@link ParityException} if the export does not reproduce the trained probabilities. */
     public Model fit(TrainerSpec trainer, long seed) {
-        if (trainer instanceof TrainerSpec.Configured configured && BoostedTrainer.supports(configured.config())) {
+        if (trainer instanceof TrainerSpec.Tribuo configured && BoostedTrainer.supports(configured.config())) {
             BoostedTrainer.Trained trees =
                     BoostedTrainer.train(configured.config(), examples, labels(examples), recipe);
             provenance.put(trainer, trees.provenance());
@@ -74,7 +74,7 @@ public final class ExtractedRows {
         LinearTrainer.Trained trained = LinearTrainer.trained(trainer, all.rows(), seed);
         provenance.put(trainer, trained.provenance());
         Model model = LinearExport.model(trained.fit(), all, recipe);
-        double tolerance = trainer instanceof TrainerSpec.Configured ? TribuoExport.TOLERANCE : LinearExport.TOLERANCE;
+        double tolerance = trainer instanceof TrainerSpec.Tribuo ? TribuoExport.TOLERANCE : LinearExport.TOLERANCE;
         LinearExport.requireParity(trained.fit(), all.rows(), model, examples, tolerance);
         return model;
     }
@@ -83,7 +83,7 @@ public final class ExtractedRows {
     public Model fit(List<Example> part, TrainerSpec trainer, long seed) {
         List<Example> subset = withLabelRows(part);
         List<String> labels = labels(subset);
-        if (trainer instanceof TrainerSpec.Configured configured && BoostedTrainer.supports(configured.config())) {
+        if (trainer instanceof TrainerSpec.Tribuo configured && BoostedTrainer.supports(configured.config())) {
             return BoostedTrainer.train(configured.config(), subset, labels, recipe)
                     .model();
         }

@@ -26,7 +26,7 @@ public final class LinearTrainer {
 
     static Trained trained(TrainerSpec spec, FeatureMatrix rows, long seed) {
         MatrixDataset dataset = new MatrixDataset(rows);
-        if (spec instanceof TrainerSpec.Configured configured) {
+        if (spec instanceof TrainerSpec.Tribuo configured) {
             Model<Label> model = configured.config().train(dataset);
             return new Trained(TribuoExport.linear(model, dataset, configured.config()), Provenances.of(model));
         }

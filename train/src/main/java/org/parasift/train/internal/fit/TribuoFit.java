@@ -40,7 +40,8 @@ public final class TribuoFit {
     public TribuoFit(TrainerConfig config, Corpus corpus, List<Example> rows, Recipe recipe) {
         this.corpus = corpus;
         this.recipe = recipe;
-        Dataset<Label> dataset = dataset(rows.stream().filter(Example::counts).toList());
+        Dataset<Label> dataset =
+                dataset(rows.stream().filter(Example::isCounted).toList());
         this.pruned = Provenances.uses(config.prototype(), CART)
                 && dataset.getFeatureMap().size() > MAX_CART_FEATURES;
         this.model = config.train(pruned ? mostFrequent(dataset) : dataset);

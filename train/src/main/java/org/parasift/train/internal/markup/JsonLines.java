@@ -62,9 +62,9 @@ public final class JsonLines {
                 records.accept(json, number);
             }
         } catch (CharacterCodingException e) {
-            throw new InputException(name, number, "not UTF-8", "UTF-8").causedBy(e);
+            throw new InputException(name, number, "not UTF-8", "UTF-8", e);
         } catch (JacksonException e) {
-            throw new InputException(name, number, "not JSON", "one object per line").causedBy(e);
+            throw new InputException(name, number, "not JSON", "one object per line", e);
         }
     }
 }

@@ -32,6 +32,6 @@ public record Candidate(TrainerSpec trainer, Recipe recipe, String name) {
 
     /** Returns the name of the default recipe for single texts, or for paragraphs of articles. */
     public static String defaultRecipeName(Corpus corpus) {
-        return corpus.plain() ? "texts" : "articles";
+        return corpus.standalone() ? "texts" : "articles";
     }
 }

@@ -64,8 +64,8 @@ public record TrainingOptions(
     /** Returns whether a Tribuo trainer's model cannot be exported, or is wanted in Tribuo's format. */
     public boolean staysInTribuoFormat() {
         return trainers.stream()
-                .anyMatch(trainer -> trainer instanceof TrainerSpec.Configured
-                        && (tribuoFormat || !ExtractedRows.canExport(trainer)));
+                .anyMatch(trainer ->
+                        trainer instanceof TrainerSpec.Tribuo && (tribuoFormat || !ExtractedRows.canExport(trainer)));
     }
 
     /** Returns the cross-validation folds. */
@@ -83,7 +83,7 @@ public record TrainingOptions(
      */
     public Optional<Split> siteSplit(Corpus corpus) {
         if (bySite
-                || corpus.plain()
+                || corpus.standalone()
                 || corpus.counted().stream().allMatch(row -> row.site().isEmpty())) {
             return Optional.empty();
         }

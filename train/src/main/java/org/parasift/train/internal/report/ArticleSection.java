@@ -26,8 +26,9 @@ record ArticleSection(ReportData report) {
     private static final String NOTHING = "no features";
 
     View articles() {
-        Map<String, List<Example>> unsure = Example.byArticle(
-                report.corpus().examples().stream().filter(row -> !row.counts()).toList());
+        Map<String, List<Example>> unsure = Example.byArticle(report.corpus().examples().stream()
+                .filter(row -> !row.isCounted())
+                .toList());
         List<View> items = report.findings().articles().stream()
                 .map(own -> article(own, unsure))
                 .toList();

@@ -38,7 +38,7 @@ record DataSections(ReportData report) {
         return View.of("bars", shares)
                 .unlessZero(
                         "unsure", corpus.examples().size() - corpus.counted().size())
-                .unlessZero("unsureArticles", corpus.plain() ? 0 : unsureArticles, "further article")
+                .unlessZero("unsureArticles", corpus.standalone() ? 0 : unsureArticles, "further article")
                 .and("split", report.split().map(DataSections::split))
                 .and("leaked", String.join(", ", Phrases.first(SHOWN, leaked)))
                 .and("decisions", report.removals().map(this::decisions));

@@ -21,7 +21,7 @@ record DuplicateSection(ReportData report) {
     View view() {
         List<Example> counted = report.corpus().counted();
         List<List<Article>> clusters = ArticleGroups.nearDuplicates(
-                report.corpus().articles(), report.corpus().plain());
+                report.corpus().articles(), report.corpus().standalone());
         int inside = clusters.stream().mapToInt(List::size).sum();
         List<List<Example>> found = counted.stream()
                 .collect(Collectors.groupingBy(Example::text, LinkedHashMap::new, Collectors.toList()))

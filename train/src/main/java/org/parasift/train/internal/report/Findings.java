@@ -67,7 +67,7 @@ public final class Findings {
     private void explain(Model model, List<Prediction> fold) {
         ArticleClassifier classifier = ArticleClassifier.of(model);
         List<Prediction> decided = fold.stream()
-                .map(row -> row.decided(model.labels(), model.policy()))
+                .map(row -> row.withDecidedLabel(model.labels(), model.policy()))
                 .toList();
         List<Example> wanted = Stream.of(
                         worst(decided),

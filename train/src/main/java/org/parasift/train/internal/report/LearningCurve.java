@@ -70,7 +70,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
             if (train.stream().allMatch(CrossValidator::canTrain)) {
                 all = CrossValidator.DEFAULT.predictions(
                         folds,
-                        fold -> corpus.plain()
+                        fold -> corpus.standalone()
                                 ? CrossValidator.Fold.of(learner.fit(train.get(fold)), labels, split.test(fold))
                                 : CrossValidator.Fold.decided(learner.fit(train.get(fold)), labels, split.test(fold)));
                 Scores scores = Scores.of(labels, all, 1);
@@ -84,7 +84,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
                 ? Optional.empty()
                 : Optional.of(PairedComparison.of(labels, half, all, SamplingUnits.of(corpus), seed));
         return new LearningCurve(
-                spam ? (corpus.plain() ? "label F1" : "spam F1") : "macro F1", folds, points, doubling);
+                spam ? (corpus.standalone() ? "label F1" : "spam F1") : "macro F1", folds, points, doubling);
     }
 
     /** States whether labelling more data is likely to help. */

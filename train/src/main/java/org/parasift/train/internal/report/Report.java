@@ -52,7 +52,7 @@ public record Report(
         List<String> labels = evaluation.scores().labels();
         DecisionPolicy policy = model.policy();
         UnaryOperator<Prediction> scored =
-                ReportData.scoresLabels(model, split) ? row -> row : row -> row.decided(labels, policy);
+                ReportData.scoresLabels(model, split) ? row -> row : row -> row.withDecidedLabel(labels, policy);
         List<Prediction> decided = predictions.stream().map(scored).toList();
         if (!decided.equals(predictions)) {
             evaluation = new Evaluation(
@@ -87,9 +87,9 @@ public record Report(
         DataSections data = new DataSections(this);
         ChartSections charts = new ChartSections(this);
         DecisionPolicy policy = model.policy();
-        String articles = corpus.plain() ? "" : " of " + NumberFormats.count(articles(), "article");
+        String articles = corpus.standalone() ? "" : " of " + NumberFormats.count(articles(), "article");
         View view = View.of("noun", noun())
-                .and("plain", corpus.plain())
+                .and("plain", corpus.standalone())
                 .and("spam", ofSpam())
                 .and("heldOut", split.isPresent())
                 .and("scored", rows(predictions.size()) + articles)
@@ -101,7 +101,7 @@ public record Report(
                 .and("fineTuned", selection.filter(ModelSelection::fineTuned).isPresent())
                 .and("trainer", split.isPresent() || selection.isPresent() ? TrainerName.of(model.manifest()) : "")
                 .and("suggestions", CorpusChecks.suggestionWarning(corpus))
-                .and("selection", selection.map(of -> new SelectionSection(of, model, corpus.plain()).view()))
+                .and("selection", selection.map(of -> new SelectionSection(of, model, corpus.standalone()).view()))
                 .and("data", data.data())
                 .and("confusion", data.confusion())
                 .and("curves", charts.curves())
@@ -127,7 +127,7 @@ public record Report(
 
     private List<View> provenance() {
         Map<String, String> rows = new LinkedHashMap<>();
-        corpus.hashes().forEach((file, hash) -> rows.put("SHA-256 of " + file, hash));
+        corpus.sha256ByFile().forEach((file, hash) -> rows.put("SHA-256 of " + file, hash));
         model.manifest().forEach((key, value) -> {
             // The hashes of training articles and texts are not human-readable.
             boolean isHashes = key.equals(TrainedOn.SKETCHES) || key.endsWith(TrainedOn.TEXTS);

@@ -68,11 +68,11 @@ interface ReportData {
 
     /** Returns the unit of the data: {@code text} or {@code article}. */
     default String noun() {
-        return corpus().plain() ? "text" : "article";
+        return corpus().standalone() ? "text" : "article";
     }
 
     /** Formats a number of rows: {@code 5 paragraphs}. */
     default String rows(long count) {
-        return NumberFormats.count(count, corpus().plain() ? "text" : "paragraph");
+        return NumberFormats.count(count, corpus().standalone() ? "text" : "paragraph");
     }
 }

@@ -144,7 +144,7 @@ public record ScoredModel(Split split, Evaluation evaluation, Model model, List<
         List<String> warnings = new ArrayList<>();
         int counted = corpus.counted().size();
         if (counted < ENOUGH_ROWS) {
-            warnings.add(counted + " " + (corpus.plain() ? "texts" : "paragraphs")
+            warnings.add(counted + " " + (corpus.standalone() ? "texts" : "paragraphs")
                     + " are too few to estimate performance on other data.");
         }
         if (corpus.replaced() > 0) {

@@ -16,6 +16,7 @@ import org.parasift.train.internal.data.TrainedOn;
 import org.parasift.train.internal.data.TrainingColumns;
 import org.parasift.train.internal.fit.Fitter;
 import org.parasift.train.internal.text.Sketches;
+import org.parasift.train.internal.wording.ReadLog;
 
 /** Describes how a model was trained: data, settings, versions and scores. It contains no times, paths or machine details. */
 public final class TrainingManifest {
@@ -34,7 +35,7 @@ public final class TrainingManifest {
             Corpus corpus, Split split, Evaluation evaluation, Recipe recipe, TrainerSpec trainer, long seed) {
         SortedMap<String, String> manifest = ofRun(corpus, split, recipe, trainer, seed);
         manifest.put(LABELS, String.join(", ", corpus.labels()));
-        if (!corpus.plain()) {
+        if (!corpus.standalone()) {
             manifest.put(TrainedOn.SKETCHES, Sketches.of(corpus.articles()).toString());
         }
         manifest.putAll(ofScores(evaluation.scores()));
@@ -80,17 +81,17 @@ public final class TrainingManifest {
         manifest.put("data.articles", Integer.toString(corpus.articles().size()));
         manifest.put("data.counted", Integer.toString(corpus.counted().size()));
         manifest.put("data.rows", Integer.toString(corpus.examples().size()));
-        corpus.hashes().forEach((file, hash) -> manifest.put("data.sha256." + file, hash));
-        if (corpus.plain()) {
+        corpus.sha256ByFile().forEach((file, hash) -> manifest.put("data.sha256." + file, hash));
+        if (corpus.standalone()) {
             manifest.put(TrainedOn.TEXTS, TrainedOn.hashesOfTexts(corpus));
         }
         long severalLines = corpus.counted().stream()
-                .filter(row -> corpus.plain() && row.text().contains("\n"))
+                .filter(row -> corpus.standalone() && row.text().contains("\n"))
                 .count();
         if (severalLines > corpus.counted().size() / 10) {
             manifest.put(SEVERAL_LINES, Long.toString(severalLines));
         }
-        corpus.notices().namedCharset().ifPresent(name -> manifest.put(TrainingColumns.ENCODING, name));
+        ReadLog.of(corpus.warnings()).namedCharset().ifPresent(name -> manifest.put(TrainingColumns.ENCODING, name));
         if (corpus.replaced() > 0) {
             manifest.put("data.replacedSequences", Long.toString(corpus.replaced()));
         }

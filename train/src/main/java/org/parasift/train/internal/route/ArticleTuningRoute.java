@@ -119,7 +119,9 @@ final class ArticleTuningRoute implements Route {
         return objections.worseOnArticles(new Change(
                 Fold.decided(TopicSetting.like(chosen, base.model()), labels, rows)
                         .predictions(),
-                ofChosen.stream().map(row -> row.decided(labels, policy)).toList()));
+                ofChosen.stream()
+                        .map(row -> row.withDecidedLabel(labels, policy))
+                        .toList()));
     }
 
     private static List<String> warnings(ArticleFit tuned, Optional<String> objection, boolean isTuned) {

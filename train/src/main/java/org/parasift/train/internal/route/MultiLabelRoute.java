@@ -135,9 +135,10 @@ record MultiLabelRoute(MultiLabelCorpus corpus, TrainingOptions options) impleme
         for (Example row : texts.counted()) {
             List<String> labels = corpus.labels(rows.size());
             String cell = labels.isEmpty() ? "[]" : String.join(MultiLabelCorpus.SEPARATOR, labels);
-            rows.add(row.labelled(cell, row.kind(), row.sure()));
+            rows.add(row.withLabel(cell, row.kind(), row.sure()));
         }
-        return new Corpus(texts.name(), texts.file(), true, texts.articles(), rows, texts.hashes(), texts.replaced());
+        return new Corpus(
+                texts.name(), texts.file(), true, texts.articles(), rows, texts.sha256ByFile(), texts.replaced());
     }
 
     private MultiLabelModelImpl fit(Split split, MultiLabelValidation best) {

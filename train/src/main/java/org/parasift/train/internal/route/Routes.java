@@ -63,12 +63,13 @@ public final class Routes {
                 .or(() -> ofStartingModel(corpus, options));
         if (pair.isPresent()) {
             TuningData tuning = new TuningData(corpus, data.columns(), pair.get());
-            return corpus.plain() ? new TextTuningRoute(tuning, options) : new ArticleTuningRoute(tuning, options);
+            return corpus.standalone() ? new TextTuningRoute(tuning, options) : new ArticleTuningRoute(tuning, options);
         }
         if (forTuning.isPresent()) {
             throw CorpusChecks.invalid(
                     corpus,
-                    (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
+                    (corpus.standalone() ? "single texts" : "articles") + " labelled "
+                            + String.join(", ", corpus.labels()),
                     "the labels on-topic and spam, which " + forTuning.get()
                             + " requires, or two others and --drop-label");
         }

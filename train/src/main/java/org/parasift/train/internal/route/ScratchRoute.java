@@ -62,7 +62,7 @@ record ScratchRoute(TrainingData data, TrainingOptions options, String reason) i
 
     /** Articles of on-topic and spam get no label thresholds, because their model is for cleaning. */
     private LabelOptions labelOptions() {
-        boolean isForCleaning = !data.corpus().plain() && CleaningLabels.areStandard(data.corpus());
+        boolean isForCleaning = !data.corpus().standalone() && CleaningLabels.areStandard(data.corpus());
         return new LabelOptions(
                 options.labels().choosesThresholds() && options.hasDefaultMethod() && !isForCleaning,
                 options.labels().dropLabels());

@@ -145,7 +145,9 @@ final class TextTuningRoute implements Route {
     }
 
     private List<Prediction> decided(List<Prediction> rows, DecisionPolicy policy) {
-        return rows.stream().map(row -> row.decided(corpus.labels(), policy)).toList();
+        return rows.stream()
+                .map(row -> row.withDecidedLabel(corpus.labels(), policy))
+                .toList();
     }
 
     private Decisions removals(List<Prediction> rows, DecisionPolicy policy) {
@@ -155,7 +157,8 @@ final class TextTuningRoute implements Route {
     /** A label threshold above 0.5 raises the drop threshold of a linear model, so it removes only what it labels spam. */
     private Decisions removalsFromScratch(List<Prediction> rows) {
         return counts(rows.stream()
-                .map(row -> row.label().equals(SPAM) ? row.decided(corpus.labels(), DecisionPolicy.STANDARD) : row)
+                .map(row ->
+                        row.label().equals(SPAM) ? row.withDecidedLabel(corpus.labels(), DecisionPolicy.STANDARD) : row)
                 .toList());
     }
 

@@ -39,8 +39,7 @@ record TribuoRoute(Corpus corpus, TrainingOptions options) implements Route {
 
     @Override
     public Outcome.Tribuo train(Progress progress) {
-        TrainerSpec.Configured trainer =
-                (TrainerSpec.Configured) options.trainers().get(0);
+        TrainerSpec.Tribuo trainer = (TrainerSpec.Tribuo) options.trainers().get(0);
         TrainerConfig config = trainer.config();
         List<String> warnings = new ArrayList<>();
         Recipe recipe = recipe(warnings);

@@ -69,7 +69,7 @@ record TuningData(Corpus corpus, CsvColumns columns, CleaningLabels labels) {
                 corpus.labels(), corpus, rows, trained.evaluation().leaked(), model.policy());
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.put(TrainingManifest.LABELS, String.join(", ", corpus.labels()));
-        if (!corpus.plain()) {
+        if (!corpus.standalone()) {
             manifest.put(LabelOptions.THRESHOLDS, LabelOptions.NO_THRESHOLDS);
         }
         if (manifest.keySet().removeIf(key -> key.startsWith(TrainingManifest.F1))) {

@@ -38,7 +38,7 @@ public final class DefaultSettings {
     public static List<Candidate> candidates(Corpus corpus, Optional<VectorTable> vectors) {
         Candidate fast = Candidate.fast(corpus);
         // With on-topic and spam, layout matters more than meaning, and fine-tuning is the method for few labels.
-        boolean isForCleaning = !corpus.plain() && CleaningLabels.areStandard(corpus);
+        boolean isForCleaning = !corpus.standalone() && CleaningLabels.areStandard(corpus);
         if (vectors.isEmpty() && (isForCleaning || !isWithin(MAX_COMPARED_ROWS, corpus))) {
             return List.of(fast);
         }

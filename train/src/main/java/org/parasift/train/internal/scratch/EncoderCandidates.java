@@ -69,7 +69,7 @@ final class EncoderCandidates {
 
     private static TrainerSpec trainer(int cost, long rows) {
         return rows <= MAX_TRIBUO_ROWS
-                ? new TrainerSpec.Configured(TribuoTrainers.logisticRegression(cost))
+                ? new TrainerSpec.Tribuo(TribuoTrainers.logisticRegression(cost))
                 : TrainerSpec.parse("liblinear(cost=" + cost + ")");
     }
 }

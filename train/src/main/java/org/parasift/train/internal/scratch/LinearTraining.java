@@ -111,7 +111,7 @@ public record LinearTraining(
     }
 
     private boolean hasSeenArticle() {
-        return !corpus.plain()
+        return !corpus.standalone()
                 && corpus.articles().stream()
                         .anyMatch(article -> article.paragraphs().size() > 1);
     }

@@ -52,8 +52,7 @@ public record Property(int line, String key, String value) {
             properties.load(new StringReader(entry));
         } catch (IllegalArgumentException e) {
             throw new InputException(
-                            file, line, MalformedDataException.quote(entry), "four hexadecimal digits after \\u")
-                    .causedBy(e);
+                    file, line, MalformedDataException.quote(entry), "four hexadecimal digits after \\u", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -64,7 +64,7 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
         ParagraphClassifier builtIn = ParagraphClassifier.builtIn();
         SpamScores trained = SpamScores.of(heldOut);
         SpamScores filtered = score(builtIn, corpus);
-        SpamScores anyTopic = corpus.plain() ? filtered : score(builtIn.anyTopic(), corpus);
+        SpamScores anyTopic = corpus.standalone() ? filtered : score(builtIn.anyTopic(), corpus);
         int known = TrainedOn.leaked(builtIn, corpus).size();
         return Optional.of(
                 anyTopic.f1() > filtered.f1()
@@ -82,7 +82,7 @@ public record BaseComparison(String name, SpamScores base, SpamScores trained, i
     /** As in fine-tuning, single texts are scored by their labels, and articles by what cleaning removes. */
     private static SpamScores score(ParagraphClassifier classifier, Corpus corpus) {
         List<String> labels = corpus.labels();
-        List<Prediction> predictions = corpus.plain()
+        List<Prediction> predictions = corpus.standalone()
                 ? Prediction.of(classifier, labels, corpus.counted())
                 : Predictions.decisions(classifier, labels, corpus.counted());
         return SpamScores.of(Scores.of(labels, predictions, 1, Intervals.NONE));

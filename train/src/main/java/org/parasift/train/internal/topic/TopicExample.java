@@ -56,7 +56,7 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
             Example first = rows.get(0);
             boolean onTopic = rows.stream().anyMatch(row -> row.label().equals(label));
             if (onTopic || rows.size() == first.article().paragraphs().size()) {
-                Article article = corpus.plain() ? ParagraphSplitter.split(id, first.text()) : first.article();
+                Article article = corpus.standalone() ? ParagraphSplitter.split(id, first.text()) : first.article();
                 examples.add(new TopicExample(article, first.metadata().title(), Optional.empty(), onTopic));
             }
         });

@@ -36,15 +36,15 @@ public final class RowDataSource implements DataSource<Label> {
 
     /** Creates a source for some rows of a corpus, skipping unsure ones. The recipe must not need an IDF. */
     public RowDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, Recipe recipe) {
-        this.rows = rows.stream().filter(row -> row.counts()).toList();
+        this.rows = rows.stream().filter(row -> row.isCounted()).toList();
         this.extractor = NamedFeatures.compile(recipe);
-        String files = corpus.hashes().toString().replace('\n', ' ');
+        String files = corpus.sha256ByFile().toString().replace('\n', ' ');
         this.provenance = new SimpleDataSourceProvenance(DESCRIPTION + files + "\n" + recipe, FACTORY);
     }
 
     /** Returns the default recipe of a corpus without IDF, which a Tribuo model would not store. */
     public static Recipe defaultRecipe(Corpus corpus) {
-        return corpus.plain() ? Recipe.texts().with(Weighting.SUBLINEAR_L2) : Recipe.articles();
+        return corpus.standalone() ? Recipe.texts().with(Weighting.SUBLINEAR_L2) : Recipe.articles();
     }
 
     /** Finds the recipe of a source of this class. Splitters and views nest the provenance of their source. */

@@ -105,12 +105,12 @@ public record CleaningLabels(LabelNames names) {
         return new Corpus(
                 corpus.name(),
                 corpus.file(),
-                corpus.plain(),
+                corpus.standalone(),
                 corpus.articles(),
                 standard(corpus.examples()),
-                corpus.hashes(),
+                corpus.sha256ByFile(),
                 corpus.replaced(),
-                corpus.notices());
+                corpus.warnings());
     }
 
     private Prediction renamed(Prediction row, UnaryOperator<String> label) {
@@ -118,8 +118,8 @@ public record CleaningLabels(LabelNames names) {
                 renamed(row.example(), label),
                 label.apply(row.label()),
                 names.reordered(row.probabilities()),
-                row.mildest(),
-                row.harshest());
+                row.mildestAllowed(),
+                row.harshestAllowed());
     }
 
     private static List<Example> renamed(List<Example> rows, UnaryOperator<String> label) {
@@ -127,6 +127,6 @@ public record CleaningLabels(LabelNames names) {
     }
 
     private static Example renamed(Example row, UnaryOperator<String> label) {
-        return row.labelled(label.apply(row.label()), row.kind(), row.sure());
+        return row.withLabel(label.apply(row.label()), row.kind(), row.sure());
     }
 }

@@ -117,7 +117,7 @@ class UnrelatedFitTest {
     @Tag("ci")
     void furtherLabelsCanReverseEarlierOnes() {
         List<Example> allStory = labels().stream()
-                .map(row -> row.labelled("on-topic", "", Sure.YES))
+                .map(row -> row.withLabel("on-topic", "", Sure.YES))
                 .toList();
         Model twice = new FineTuner(new FineTuner(BASE, 1).fit(labels()), 1).fit(allStory);
         assertThat(new LabelAgreement(twice, allStory).unfollowed()).isEmpty();

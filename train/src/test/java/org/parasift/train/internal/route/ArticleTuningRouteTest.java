@@ -169,7 +169,7 @@ class ArticleTuningRouteTest {
     void articlesWhoseStoryIsUnlabelledDoNotCountAsOffTopic() {
         String story = "treaty " + SPORT;
         Stream<Example> spamOnly =
-                labelled(story, 0, 8, true).map(row -> row.paragraph() < 2 ? row.labelled("", "", Sure.NO) : row);
+                labelled(story, 0, 8, true).map(row -> row.paragraph() < 2 ? row.withLabel("", "", Sure.NO) : row);
         Model model = new FineTuner(base(), 1).fit(corpus(Stream.concat(labelled(POLITICS, 10, 18, true), spamOnly)));
         assertThat(model.manifest().get(FineTuner.TOPIC)).startsWith("filter kept");
         assertThat(decisions(model, story)).containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);

@@ -22,6 +22,16 @@ class JavaWordingTest {
             (possible decompression bomb; see --largest-ratio)   => (possible decompression bomb)
             Put them in one row, and see --label-separator.      => Put them in one row.
             label a test set with 'parasift label --blind'       => label a test set with 'parasift label --blind'
+            (see --largest-record)                               => (see CorpusOptions.withLargestRecord)
+            label '--anyway', read as 'see --anyway'             => label '--anyway', read as 'see --anyway'
+            label 'it's --lenient too'; see --lenient            => label 'it's --lenient too'; see CorpusOptions.withLenient
+            label 'the dogs' --lenient day'; see --lenient       => label 'the dogs' --lenient day'; see CorpusOptions.withLenient
+            the model's rows; see --lenient, or 'a'              => the model's rows; see CorpusOptions.withLenient, or 'a'
+            a--lenient --lenient2 --lenient.csv                  => a--lenient --lenient2 --lenient.csv
+            labelled --anyway, --lenient (see --drop-label)      => labelled --anyway, --lenient (see Training.dropLabels)
+            a label of the model: --anyway, b                    => a label of the model: --anyway, b
+            train with --drop-label --anyway.                    => call Training.dropLabels("--anyway").
+            (--text-column '--lenient' reads that)               => (CsvColumns.withText("--lenient") reads that)
             """)
     void optionsBecomeMethods(String message, String inJava) {
         assertThat(JavaWording.of(message)).isEqualTo(inJava);
