@@ -20,7 +20,6 @@ module org.parasift.classify {
     exports org.parasift.classify.internal.parts.multilabel;
     exports org.parasift.classify.internal.parts.network;
     exports org.parasift.classify.internal.parts.segmenter;
-    exports org.parasift.classify.internal.parts.segmenter.pieces;
     exports org.parasift.classify.internal.parts.settings;
     exports org.parasift.classify.internal.parts.template;
     exports org.parasift.classify.internal.parts.topic;

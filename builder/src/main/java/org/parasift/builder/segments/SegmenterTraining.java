@@ -14,7 +14,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.model.SegmentModel;
-import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
+import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.internal.settings.Settings;
@@ -73,7 +73,7 @@ public final class SegmenterTraining {
     /** Trains the gap model and the joiner. A network scores the parts of a line itself, so they get no trees. */
     public SegmentModel fit() {
         List<Gaps> gaps = fitGaps();
-        Trees none = Trees.builder(PieceColumns.NAMES, new double[1]).build();
+        Trees none = Trees.builder(SegmentTreeColumns.NAMES, new double[1]).build();
         return SegmentModel.of(gaps.get(gaps.size() - 1).scores(), fitJoins(gaps), none, limits());
     }
 

@@ -11,8 +11,8 @@ import org.parasift.classify.internal.model.NewsEngine;
 import org.parasift.classify.internal.model.NewsParts;
 import org.parasift.classify.internal.model.TopicFilter;
 import org.parasift.classify.internal.model.TreeStages;
+import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
-import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
 import org.parasift.classify.internal.pipeline.PassFactory;
 import org.parasift.classify.internal.pipeline.score.ScoreAdjustment;
 import org.parasift.classify.internal.pipeline.score.Scorer;
@@ -41,7 +41,7 @@ final class NewsTreeEngine extends NewsEngine {
     private static void requireKnownColumns(Segmenter segmenter) {
         Segmenter.requireColumns(
                 segmenter.segmentTrees(),
-                TreePasses.dividesFirst(segmenter) ? PieceColumns.NAMES : PieceFeatures.NAMES);
+                TreePasses.dividesFirst(segmenter) ? SegmentTreeColumns.NAMES : PieceFeatures.NAMES);
     }
 
     @Override

@@ -2,11 +2,11 @@ package org.parasift.classify.internal.legacy;
 
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import org.parasift.classify.internal.legacy.pieces.PieceColumns;
 import org.parasift.classify.internal.parts.segmenter.Gap;
 import org.parasift.classify.internal.parts.segmenter.Row;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
-import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
 import org.parasift.features.internal.text.Chars;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;

@@ -2,11 +2,11 @@ package org.parasift.classify.internal.legacy;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.parasift.classify.internal.legacy.pieces.PieceColumns;
+import org.parasift.classify.internal.legacy.pieces.PieceThresholds;
 import org.parasift.classify.internal.parts.layout.UnitLayout;
 import org.parasift.classify.internal.parts.segmenter.Segment;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
-import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
-import org.parasift.classify.internal.parts.segmenter.pieces.PieceThresholds;
 import org.parasift.classify.internal.pipeline.score.OutputLayer;
 import org.parasift.classify.internal.pipeline.score.TextModelScorer;
 import org.parasift.classify.internal.pipeline.unit.Pass;

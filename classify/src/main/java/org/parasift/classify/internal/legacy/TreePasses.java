@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.parasift.classify.internal.parts.language.LearnedDetector;
 import org.parasift.classify.internal.parts.layout.UnitReader;
 import org.parasift.classify.internal.parts.segmenter.LearnedJoiner;
+import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
-import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
 import org.parasift.classify.internal.parts.settings.FixedRule;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
@@ -65,7 +65,7 @@ public record TreePasses(Generation generation) implements PassFactory {
 
     /** Returns whether lines are divided before they are scored. The models of format version 5 divide them afterwards. */
     static boolean dividesFirst(Segmenter segmenter) {
-        return segmenter.segmentTrees().columns().equals(PieceColumns.NAMES);
+        return segmenter.segmentTrees().columns().equals(SegmentTreeColumns.NAMES);
     }
 
     private Pass layout(CompiledModel model, PreparedText text) {

@@ -3,8 +3,8 @@ package org.parasift.classify.internal.model;
 import java.util.Map;
 import org.parasift.classify.internal.math.tree.Trees;
 import org.parasift.classify.internal.parts.segmenter.GapModel;
+import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.classify.internal.parts.segmenter.Segmenter;
-import org.parasift.classify.internal.parts.segmenter.pieces.PieceColumns;
 
 /**
  * The part of the built-in model that finds missing and misplaced line breaks, and boilerplate inside a line. Immutable
@@ -43,7 +43,7 @@ public final class SegmentModel {
                         limit(limits, "attached"),
                         limit(limits, "other-language"),
                         limit(limits, "line")));
-        Segmenter.requireColumns(segmenter.segmentTrees(), PieceColumns.NAMES);
+        Segmenter.requireColumns(segmenter.segmentTrees(), SegmentTreeColumns.NAMES);
         return new SegmentModel(segmenter);
     }
 

@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.parts.segmenter.pieces;
+package org.parasift.classify.internal.legacy.pieces;
 
 import java.util.Arrays;
 import java.util.HashMap;

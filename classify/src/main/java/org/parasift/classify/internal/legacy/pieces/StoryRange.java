@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.parts.segmenter.pieces;
+package org.parasift.classify.internal.legacy.pieces;
 
 /**
  * The run of units in which story text outweighs boilerplate the most. It is the best guess at where the story is.

@@ -1,10 +1,9 @@
-package org.parasift.classify.internal.parts.segmenter.pieces;
+package org.parasift.classify.internal.legacy.pieces;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.parasift.classify.internal.parts.segmenter.Row;
 import org.parasift.classify.internal.parts.segmenter.Segment;
+import org.parasift.classify.internal.parts.segmenter.SegmentTreeColumns;
 import org.parasift.classify.internal.parts.segmenter.SentenceBoundaries;
 import org.parasift.features.internal.text.Chars;
 
@@ -13,12 +12,6 @@ import org.parasift.features.internal.text.Chars;
  * were a paragraph. The trees learn when that misleads: for a fragment, or for a sentence far from the story.
  */
 public final class PieceColumns {
-    /** The numbers of neighbours on each side that are summarized. */
-    private static final int[] WINDOWS = {3, 10, 40};
-
-    /** The names of the features, in order. They are part of the model format. */
-    public static final List<String> NAMES = names();
-
     /** The score of a neighbour that does not exist. */
     private static final double ABSENT = 20;
 
@@ -78,28 +71,6 @@ public final class PieceColumns {
         sharedWords = new SharedWords(texts, spam);
     }
 
-    private static List<String> names() {
-        List<String> names = new ArrayList<>(List.of("""
-                score:own score:previous score:next score:second-previous score:second-next \
-                before:break before:opens before:closes inside:break inside:opens inside:closes \
-                after:break after:opens after:closes before:spaces after:spaces \
-                piece:length piece:terminated piece:ellipsis piece:starts-lower-case \
-                piece:capitals piece:capitalized-words piece:digits piece:quotes piece:commas piece:symbols \
-                piece:copies piece:copies-before piece:shared-words \
-                previous:length previous:terminated next:length next:terminated next:starts-lower-case \
-                paragraph:merged paragraph:length paragraph:chars-before paragraph:chars-after paragraph:story \
-                paragraph:story-elsewhere article:other-language article:story article:prose \
-                article:story-before article:story-after article:position \
-                range:length range:chars-before range:chars-after""".split(" ", -1)));
-        for (int window : WINDOWS) {
-            for (String side : List.of("previous-", "next-")) {
-                Stream.of("story", "prose", "length", "shared-words")
-                        .forEach(name -> names.add(side + window + ":" + name));
-            }
-        }
-        return List.copyOf(names);
-    }
-
     /** Returns the number of characters in all units. */
     public double characters() {
         return lengths[size];
@@ -108,7 +79,7 @@ public final class PieceColumns {
     /** Returns the features of a unit. */
     public float[] row(int unit) {
         Segment piece = pieces.get(unit);
-        Row row = new Row(NAMES.size());
+        Row row = new Row(SegmentTreeColumns.NAMES.size());
         row.add(score(unit)).add(score(unit - 1)).add(score(unit + 1));
         row.add(score(unit - 2)).add(score(unit + 2));
         row.add(piece.before()).add(piece.inside()).add(piece.after());
@@ -117,7 +88,7 @@ public final class PieceColumns {
         row.add(length(unit - 1)).add(isTerminated(unit - 1));
         row.add(length(unit + 1)).add(isTerminated(unit + 1)).add(startsLowerCase(unit + 1));
         addPlace(unit, row);
-        for (int window : WINDOWS) {
+        for (int window : SegmentTreeColumns.WINDOWS) {
             addNeighbours(Math.max(0, unit - window), unit, row);
             addNeighbours(unit + 1, Math.min(size, unit + 1 + window), row);
         }
