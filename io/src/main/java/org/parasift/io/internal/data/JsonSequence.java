@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Jackson 2.23.1, after the line {"text":"Cut off or {"text": its iterator only throws, and returns none of the intact
  * lines that follow. It also keeps no bytes, which restore needs.
  *
- * A syntax error has one rule, in isBrokenLine. Damage costs only its line if the record before it filled one line, or if
- * the value does not span lines. The second test is for the first line of a file. All other damage ends the file.
+ * After a syntax error, Jackson cannot say whether the next line is a record or a part of the damaged value. Skipping it
+ * would lose a record, and reading it would invent one. Each rule that decides this names the input that needs it.
  */
 
 /**
@@ -165,18 +165,15 @@ final class JsonSequence {
                 object.nextValue();
                 take(object.skipValue(), object.isPastFirstLine());
             } catch (JsonProcessingException e) {
-                if (isBrokenLine(object, onePerLine)) {
-                    takeLine();
-                } else {
+                // Among JSON Lines, {"text":"a␊"b" c"} is a record with a stray line break, and intact lines follow it.
+                // The lines of an oversized value have left the window, so they cannot be read again.
+                if (onePerLine && head.isEmpty() ? object.isPrettyPrinted() : object.spansLines()) {
                     takeRest(object.describe(e, pieceLine), stalled);
+                } else {
+                    takeLine();
                 }
             }
         }
-    }
-
-    /** Returns whether damage costs only its line. An oversized value has left the window, so its lines cannot be read again. */
-    private boolean isBrokenLine(JsonTokens value, boolean followsLines) {
-        return (followsLines && head.isEmpty()) || !value.spansLines();
     }
 
     /** Returns whether the window holds one unclosed line whose writer is waiting for an answer. */
@@ -208,13 +205,12 @@ final class JsonSequence {
             }
         } catch (JsonProcessingException e) {
             if (hasObjects) {
-                takeDamaged(elements, elements.describe(e, arrayLine), stalled);
-                return true;
+                return takeDamaged(elements, elements.describe(e, arrayLine), stalled);
             }
         }
         closeArray(elements);
         isInArray = false;
-        takeLine(); // a line such as [1, 2] or [INFO] Done is one failure, not one per element
+        takeLine(); // such as [1, 2] or [INFO] Done
         return true;
     }
 
@@ -228,18 +224,31 @@ final class JsonSequence {
         pieceLine = line;
     }
 
-    /** Takes what is left of a damaged array, or of its line. */
-    private void takeDamaged(JsonTokens elements, String error, BooleanSupplier stalled) throws IOException {
+    /** Takes what is left of a damaged array. Returns false if it only lacks its closing bracket. */
+    private boolean takeDamaged(JsonTokens elements, String error, BooleanSupplier stalled) throws IOException {
         closeArray(elements);
-        if (isBrokenLine(elements, arrayFollowsLines)) {
+        if (head.isEmpty()) {
+            // In [{…},{…} the input ends between elements, so nothing is left unread.
+            if (!passBetween()) {
+                notices.add("unclosed array; the file may be cut off", name);
+                return false;
+            }
+            pieceLine = line;
+            // In {…}␊[{…},␊{…}␊{…} Jackson fails in the last line, which is an intact record.
+            if (arrayFollowsLines && between.toString().endsWith("\n") && startsWith("{")) {
+                notices.add("unclosed array among JSON Lines; the line may be cut off", name + ":" + arrayLine);
+                return false;
+            }
+        }
+        // Even among JSON Lines, the later lines of a pretty-printed array may hold nested objects, which are not
+        // records.
+        if (elements.spansLines() || line > arrayLine) {
+            takeRest(error, stalled);
+        } else {
             takeLine();
             problem = error + IoMessages.LINE_UNREAD;
-            return;
         }
-        if (head.isEmpty() && passBetween()) {
-            pieceLine = line;
-        }
-        takeRest(error, stalled);
+        return true;
     }
 
     private void closeArray(JsonTokens elements) throws IOException {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonTokens implements Closeable {
     /** Precedes each object in a JSON text sequence (RFC 7464). */
     private static final byte RECORD_SEPARATOR = 0x1E;
+
+    /** A line of JSON Lines that is cut off can swallow the next line as a value, so the parser fails in the third at the latest. */
+    private static final int MAX_BROKEN_LINES = 3;
 
     private final ByteWindow window;
     private final long largest;
@@ -32,10 +36,8 @@ final class JsonTokens implements Closeable {
     private boolean hasLineFeed;
     private boolean isPastFirstLine;
 
-    /** Whether the first line that follows and is not blank begins a record; null until the parser has received it. */
-    private @Nullable Boolean isBeforeRecord;
-
-    private boolean isAtLineStart;
+    /** The answer of {@link #spansLines}, once the bytes that gave it are gone. */
+    private @Nullable Boolean spansLines;
 
     /** Removes this many bytes of an oversized record from the window. */
     interface Overflow {
@@ -95,12 +97,39 @@ final class JsonTokens implements Closeable {
         return isPastFirstLine;
     }
 
-    /**
-     * Returns whether the unfinished value is written over several lines, as opposed to a line that is cut off. Jackson
-     * cannot tell: after the line <code>{"text":</code>, it takes the next record for the value, and fails a line later.
-     */
+    /** Returns whether the unfinished value is written over several lines, as opposed to a line that is cut off. */
     boolean spansLines() {
-        return isArray ? isPastFirstLine : Boolean.FALSE.equals(isBeforeRecord);
+        if (isArray) {
+            return isPastFirstLine;
+        }
+        if (spansLines != null) {
+            return spansLines;
+        }
+        List<String> lines = firstLines();
+        // In {"text":␊{…}␊ the second line is the next record.
+        if (lines.size() < 2 || lines.get(1).startsWith("{")) {
+            return false;
+        }
+        // So it may be after an indent, a record separator, a byte order mark or a comment. It takes evidence to end
+        // the file:
+        // a field as in {␊ "id": x, an element as in {"replies": [␊ {…},␊ x, or more lines than a cut can explain.
+        String second = lines.get(1).strip();
+        boolean isElement = lines.size() > 2 && second.startsWith("{") && (second.endsWith(",") || second.equals("{"));
+        return second.startsWith("\"") || isElement || lines.size() > MAX_BROKEN_LINES;
+    }
+
+    /** Returns whether the unfinished object spans lines and has its opening brace on a line of its own. */
+    boolean isPrettyPrinted() {
+        return spansLines() && firstLines().get(0).strip().equals("{");
+    }
+
+    /** Returns the first lines that the parser has received, except for blank ones. */
+    private List<String> firstLines() {
+        return window.raw(window.start(), window.start() + distance(position))
+                .lines()
+                .filter(line -> !line.isBlank())
+                .limit(MAX_BROKEN_LINES + 1)
+                .toList();
     }
 
     /**
@@ -121,9 +150,12 @@ final class JsonTokens implements Closeable {
         @Override
         public int read(char[] into, int offset, int length) throws IOException {
             if (distance(position) > largest) {
-                if (!isArray && hasLineFeed && !spansLines()) {
-                    return -1; // a line that is cut off must not make the next one oversized
-                }
+                spansLines = spansLines();
+            }
+            if (!isArray && hasLineFeed && Boolean.FALSE.equals(spansLines)) {
+                return -1; // a line that is cut off must not make the next one oversized
+            }
+            if (distance(position) > largest) {
                 overflow.drop(distance(position));
             }
             if (distance(position) == window.size() && (isAbandoned.getAsBoolean() || !window.fill())) {
@@ -133,11 +165,7 @@ final class JsonTokens implements Closeable {
             int count = (int) Math.min(Math.min(length, window.size() - held) - 1, largest - held) + 1;
             isPastFirstLine = hasLineFeed;
             int copied = copyLine(window.bytes(), window.start() + held, into, offset, count);
-            if (hasLineFeed && isBeforeRecord == null && !new String(into, offset, copied).isBlank()) {
-                isBeforeRecord = isAtLineStart && into[offset] == '{';
-            }
-            isAtLineStart = into[offset + copied - 1] == '\n';
-            hasLineFeed |= isAtLineStart;
+            hasLineFeed |= into[offset + copied - 1] == '\n';
             position += copied;
             return copied;
         }

@@ -31,10 +31,17 @@ class JsonSequenceTest {
             <a>␊{'text': 'cut␊<b>␊                                => a !2 b
             {'text':␊<a>␊<b>␊                                     => !1 a b
             {'text':␊{'text':␊<a>␊<b>␊                            => !1 !2 a b
-            <a>␊[<b>,␊<c>␊<d>␊<e>␊                                => a b c !3 d e
-            <a>␊[␊<b>␊<c>␊                                        => a b !3 c
+            <a>␊[<b>,␊<c>␊<d>␊<e>␊                                => a b c d e
+            <a>␊[␊<b>␊<c>␊                                        => a b c
             {'n': 1,␊␊<a>␊<b>␊                                    => !1 a b
             {'text': 'a␊line break'}␊<b>␊                         => !1 !2 b
+            {'n': 1,␊  <a>␊  <b>␊                                 => !1 a b
+            {'n': 1,␊# note␊<a>␊<b>␊                              => !1 a b
+            {'replies': [␊  <a>,␊  oops␊]}␊                       => !1
+            {'replies': [␊  {␊  oops␊},␊  <a>␊]}␊                 => !1
+            <a>␊[␊ {␊ 'n': x,␊ 'replies': [␊  <b>␊ ]␊ }␊]␊        => a !3
+            <a>␊{␊ 'n': x,␊ 'replies': [␊  <b>␊ ]␊}␊              => a !2
+            <a>␊[<b>,<c>␊<d>␊                                     => a b c d
             {␊<a>␊<b>␊                                            => !1 a b
             <a>␊{'n': 1,␊'text': 'cut␊<b>␊                        => a !2 !3 b
             <a>␊[INFO] Done␊[1, 2]␊<b>␊                           => a !2 !3 b
@@ -43,9 +50,6 @@ class JsonSequenceTest {
             [<a>, {'text': cut}, <b>]␊[<c>]␊                      => a !1 c
             [␊<a>,␊{'text': 'cut,␊<b>␊]                           => a !3
             [␊<a>␊<b>␊]                                           => a !3
-            [<a>                                                  => a !1
-            [␊<a>,␊                                               => a !2
-            {'replies': [␊  <a>,␊  oops␊]}␊                       => !1
             {␊'id': x,␊'replies': [␊<a>␊]␊}␊                      => !1
             """)
     void everyByteBelongsToARecordOrAFailure(String json, String expected) throws IOException {
@@ -79,6 +83,17 @@ class JsonSequenceTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "\t", "\036", "\uFEFF"})
+    void aBrokenFirstLineFailsAloneWhateverPrecedesTheRecords(String prefix) throws IOException {
+        for (String cut : List.of("{", "{'text':", "{'n': 1,", "{'tags': [", "{'text': 'cut")) {
+            String text = expand(cut + "␊" + prefix + "<a>␊" + prefix + "<b>␊");
+            for (int piece : List.of(1, Integer.MAX_VALUE)) {
+                assertThat(summary(records(reader(text, piece)))).as(text).isEqualTo("!1 a b");
+            }
+        }
+    }
+
     @Test
     void aLineThatIsCutOffDoesNotMakeTheNextOneOversized() throws IOException {
         String text = "x".repeat(LARGEST - expand("<>").length());
@@ -97,11 +112,10 @@ class JsonSequenceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"[<a>", "[␊<a>,␊"})
-    void anUnclosedArrayIsAFailureAfterItsRecords(String json) throws IOException {
-        List<DataRecord> records = records(reader(expand(json), 1));
-        assertThat(records).hasSize(2);
-        assertThat(records.get(0).text(Field.TEXT)).isEqualTo("a");
-        assertThat(records.get(1).wrong()).startsWith("broken JSON (").contains("end-of-input");
+    void anUnclosedArrayCausesAWarning(String json) throws IOException {
+        JsonReader reader = reader(expand(json), 1);
+        assertThat(summary(records(reader))).isEqualTo("a");
+        assertThat(reader.notices().lines()).containsExactly("x: unclosed array; the file may be cut off");
     }
 
     @ParameterizedTest
