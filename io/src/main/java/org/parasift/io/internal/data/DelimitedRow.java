@@ -13,10 +13,22 @@ import org.parasift.io.internal.spreadsheet.FormulaEscape;
  */
 final class DelimitedRow {
     private static final Pattern ESCAPE = Pattern.compile("\"(\")|\\\\([\"\\\\])");
+    private static final Pattern ESCAPED_QUOTE = Pattern.compile("[\"\\\\](\")");
     private static final int UNKNOWN = -1;
 
     /** The range of a value in its row, without enclosing quotes; {@code to} is exclusive. */
-    record Cell(int from, int to, boolean quoted) {}
+    record Cell(int from, int to, boolean quoted, Backslash backslash) {
+        Cell(int from, int to, boolean quoted) {
+            this(from, to, quoted, Backslash.AS_IN_ROW);
+        }
+    }
+
+    /** What a backslash escapes in a quoted value. */
+    enum Backslash {
+        AS_IN_ROW,
+        QUOTE_OR_BACKSLASH,
+        QUOTE_ONLY
+    }
 
     private final byte[] bytes;
     private final long offset;
@@ -128,7 +140,12 @@ final class DelimitedRow {
         if (!cell.quoted) {
             return value;
         }
-        return backslashes ? ESCAPE.matcher(value).replaceAll("$1$2") : value.replace("\"\"", "\"");
+        if (cell.backslash == Backslash.QUOTE_ONLY) {
+            return ESCAPED_QUOTE.matcher(value).replaceAll("$1");
+        }
+        return backslashes || cell.backslash == Backslash.QUOTE_OR_BACKSLASH
+                ? ESCAPE.matcher(value).replaceAll("$1$2")
+                : value.replace("\"\"", "\"");
     }
 
     /** Returns a cell without failing on malformed bytes or counting them. */

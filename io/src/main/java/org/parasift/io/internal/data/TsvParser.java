@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.data.DelimitedRow.Backslash;
 import org.parasift.io.internal.data.DelimitedRow.Cell;
 
 /*
@@ -116,25 +117,51 @@ final class TsvParser implements RowParser {
         int end = -1;
         do {
             int start = end + 1;
-            int close = window.peek(start) == '"' ? closingQuoteInEitherDialect(start, cells.size()) : NOT_QUOTED;
-            end = Math.max(start, close);
+            Cell quoted = window.peek(start) == '"' ? quotedValue(start, cells.size()) : null;
+            end = quoted == null ? start : quoted.to();
             while (!endsValue(window.peek(end)) && end <= searched) {
                 end++;
             }
-            cells.add(close == NOT_QUOTED ? new Cell(start, end, false) : new Cell(start + 1, close, true));
+            cells.add(quoted == null ? new Cell(start, end, false) : quoted);
         } while (window.peek(end) == '\t' && end <= searched);
         return end;
     }
 
-    /** In {@code "5\""}, the last two quotes look like a doubled one. Only a backslash that escapes lets the value end. */
-    private int closingQuoteInEitherDialect(int open, int column) throws IOException {
+    /**
+     * Returns the value that a quote opens, or null if the quote is text. R writes both {@code "5\""} and {@code "C:\"}, so a
+     * value that does not end in the table's dialect is tried in the other one. That does not affect other values.
+     */
+    private @Nullable Cell quotedValue(int open, int column) throws IOException {
         int close = closingQuote(open, column);
-        if (close == NOT_QUOTED && !backslashes && allQuoted && columns > 0) {
-            backslashes = true;
-            close = closingQuote(open, column);
-            backslashes = close != NOT_QUOTED;
+        Backslash backslash = Backslash.AS_IN_ROW;
+        if (close == NOT_QUOTED && allQuoted && columns > 0) {
+            if (backslashes) {
+                backslash = Backslash.QUOTE_ONLY;
+                close = closingQuoteAfterBackslash(open);
+            } else {
+                backslash = Backslash.QUOTE_OR_BACKSLASH;
+                backslashes = true;
+                close = closingQuote(open, column);
+                backslashes = false;
+            }
         }
-        return close;
+        return close == NOT_QUOTED ? null : new Cell(open + 1, close, true, backslash);
+    }
+
+    /** Returns the position of the quote that closes a value whose last character is a backslash, or {@link #NOT_QUOTED}. */
+    private int closingQuoteAfterBackslash(int open) throws IOException {
+        for (int at = open + 1; at - open <= LONGEST_QUOTED && window.peek(at) >= 0; at++) {
+            int next = window.peek(at);
+            if ((next == '\\' || next == '"') && window.peek(at + 1) == '"') {
+                at++;
+                if (next == '\\' && isLastInValue(at)) {
+                    return at;
+                }
+            } else if (next == '"') {
+                return NOT_QUOTED;
+            }
+        }
+        return NOT_QUOTED;
     }
 
     /** Returns the position of the quote that closes a value in a column, or {@link #NOT_QUOTED}. */

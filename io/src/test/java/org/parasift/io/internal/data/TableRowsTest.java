@@ -48,6 +48,10 @@ class TableRowsTest {
         t.tsv => text␊"5\\""␊plain␊"\\"b\\""␊"6\\""              => 2 5" | 3 plain | 4 "b" | 5 6"
         t.tsv => "id"␉"text"␊"1"␉"5\\""␊"2"␉"b"                => 2 5" | 3 b
         t.tsv => text␊"a \\""b"" c"␊"C:\\"                      => 2 a \\"b" c | 3 C:\\
+        t.tsv => "id"␉"text"␊"1"␉"5\\""␊"2"␉"C:\\"␊"3"␉"6\\"" => 2 5" | 3 C:\\ | 4 6"
+        t.tsv => "id"␉"text"␊"1"␉"a \\"b\\" c"␊"2"␉"\\\\host\\"␊"3"␉"d" => 2 a "b" c | 3 \\\\host\\ | 4 d
+        t.tsv => "id"␉"text"␊"1"␉"\\"a\\" in C:\\"␊"2"␉"b" => 2 "a" in C:\\ | 3 b
+        t.tsv => "text"␉"id"␊"\\\\host\\"␉"5\\""␊"6\\""␉"C:\\" => 2 \\\\host\\ | 3 6"
         t.csv => text␊"5\\""␊plain                             => 2 5" | 3 plain
         t.csv => text␊"Go," he said␊"a ""b""␊c"␊"C:\\"         => 2 "Go," he said | 3 a "b"␊c | 5 C:\\
         t.csv => text␊"We go on␊"Now," he said, "go."␊last    => 2 "We go on | 3 "Now," he said, "go." | 4 last
